@@ -19,7 +19,7 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { type Limits, isBannedFrom, isProbedOn, limitsOf } from '../cluster/gate/limits.ts'
 import {
   type GateMemory,
@@ -29,13 +29,29 @@ import {
   isUnaccountedFor,
   pendingMigrationTarget,
 } from '../cluster/gate/memory.ts'
+import {
+  type RoleRecord,
+  RoleRecordShape,
+  hasPendingAction,
+  instanceIn,
+  recordOf,
+  roleIn,
+} from '../cluster/gate/roles.ts'
 import { isActionEntry, isMonitorEntry, lastAction, showsFailure } from '../cluster/history-entries.ts'
 import { type Cluster, ClusterShape } from '../cluster/messages.ts'
 import { migratable } from '../cluster/migration.ts'
-import { type Job, JobShape, historyOf, isConfigured, nodeHistoryOf } from '../cluster/outcomes.ts'
+import {
+  type Instance,
+  InstanceShape,
+  type Job,
+  JobShape,
+  historyOf,
+  isConfigured,
+  nodeHistoryOf,
+} from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
 import { dependents } from '../cluster/ticket-loss.ts'
-import type { Outcome, Ticket } from '../policy/cib.ts'
+import type { History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
 import type { Opposites } from '../policy/constraints/unowned.ts'
 import {
   exitInvalidParameter,
@@ -62,14 +78,14 @@ import { isSatellite } from '../policy/unpack/nodes.ts'
  * `cluster/properties` therefore does not depend on which starts and promotions the scheduler proposes, nor on their order:
  *
  * 1. Every member records an admitted action as pending at the same point of the total order, before it begins.
- * 2. From then on its node counts as a holder of the role, until a successful result or its fencing shows otherwise. So does a node
- * of which nothing is known.
+ * 2. From then on its node counts as a holder of the role, until a result, its fencing or an operator's confirmation shows otherwise.
+ * So does a node of which nothing is known.
  * 3. An action is admitted only while there are fewer other holders than the configuration allows.
  *
  * The gate cannot make a stop or a fencing happen. That a site gives up a lost ticket in time still depends on `cluster/planner`.
  *
- * `gate/limits` reads the configuration, and `gate/memory` has the few facts that histories lose. cluster/models/gate proposes arbitrary
- * actions, and cluster/mutants/gate leaves out each clause.
+ * `gate/limits` reads the configuration, `gate/roles` remembers the holders, and `gate/memory` has the facts of one ring.
+ * cluster/models/gate proposes arbitrary actions, and cluster/mutants/gate leaves out each clause.
  */
 
 const file = 'spec/cluster/gate.mu'
@@ -77,16 +93,18 @@ const { int, itemAt, max, valueAt } = partialOps(file)
 
 /**
  * What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
- * period, and have stopped everything that the configuration bans from them. (spec/cluster/gate.mu:32)
+ * period, and have stopped everything that the configuration bans from them. A ring before `rolesProtocol` has no `roles`.
+ * (spec/cluster/gate.mu:33)
  */
 export type GateView = Rec & {
   readonly cluster: Cluster
   readonly rebooting: SortedSet<NodeId>
   readonly excused: SortedSet<NodeId>
   readonly memory: GateMemory
+  readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> | null
 }
 
-/** spec/cluster/gate.mu:34 */
+/** spec/cluster/gate.mu:41 */
 export type Refusal =
   | Rec & { readonly kind: 'NotConfigured' }
   | Rec & { readonly kind: 'NotMigratable' }
@@ -100,12 +118,23 @@ export type Refusal =
   | Rec & { readonly kind: 'OppositeMayBeActive'; readonly resource: string }
   | Rec & { readonly kind: 'MayBeActiveOn'; readonly nodes: SortedSet<NodeId> }
 
-/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:48) */
+/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:55) */
 export type ActivationRefused = Rec & {
   readonly kind: 'ActivationRefused'
   readonly node: NodeId
   readonly job: Job
   readonly refusal: Refusal
+}
+
+/**
+ * The scheduler takes a resource for stopped, but the gate does not. The site therefore does not report that it has vacated the ticket.
+ * (spec/cluster/gate.mu:57)
+ */
+export type TicketHeldBack = Rec & {
+  readonly kind: 'TicketHeldBack'
+  readonly ticket: string
+  readonly resource: string
+  readonly nodes: SortedSet<NodeId>
 }
 
 export const GateViewShape: RecordShape = {
@@ -117,6 +146,13 @@ export const GateViewShape: RecordShape = {
     { name: 'rebooting', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'excused', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'memory', shape: GateMemoryShape },
+    {
+      name: 'roles',
+      shape: {
+        kind: 'option',
+        of: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
+      },
+    },
   ],
 }
 
@@ -149,6 +185,17 @@ export const ActivationRefusedShape: RecordShape = {
   ],
 }
 
+export const TicketHeldBackShape: RecordShape = {
+  kind: 'record',
+  name: 'TicketHeldBack',
+  tag: true,
+  fields: [
+    { name: 'ticket', shape: { kind: 'text' } },
+    { name: 'resource', shape: { kind: 'text' } },
+    { name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
 const Slot$ = maker<Slot>('node', 'number')
 const NoMigrationToComplete$ = maker<Refusal>('kind')
 const NotConfigured$ = maker<Refusal>('kind')
@@ -162,14 +209,14 @@ const WithoutQuorum$ = maker<Refusal>('kind')
 const OppositeMayBeActive$ = maker<Refusal>('kind', 'resource')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 
-/** spec/cluster/gate.mu:50 */
+/** spec/cluster/gate.mu:59 */
 export function isActivation(job: Job): boolean {
   return among<string>(job.task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
 }
 
 /**
  * Why `node` must not run an activation. `target` is where the resource would become active, which is `node` except for `migrate_to`.
- * (spec/cluster/gate.mu:53)
+ * (spec/cluster/gate.mu:62)
  */
 export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId): Refusal | null {
   const cib = view.cluster.cib
@@ -182,7 +229,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const limits = limitsOf(cib, job.name)
   const role: number = job.task === taskPromote ? promoted : started
-  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '63:42') === 0) {
+  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '72:42') === 0) {
     return NotConfigured$({ kind: 'NotConfigured' })
   }
   if (job.task === taskMigrateTo && (!has(migratable(cib), job.name) || size(limits.tickets) !== 0)) {
@@ -191,11 +238,15 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   if (!isAvailable(view, limits, target)) {
     return NodeUnavailable$({ kind: 'NodeUnavailable' })
   }
-  if (entriesAt(view, job, here).items.some(o => isActionEntry(o) && o.status === statusPending)) {
+  if (hasPendingAction(entriesAt(view, job, here))) {
     return ActionPending$({ kind: 'ActionPending' })
   }
   const present = highestRoleAt(view, limits, job, here)
-  if (present > role || present === stopped && job.task !== taskStart) {
+  const rediscovers = view.roles !== null &&
+    job.task === taskStart &&
+    isUnknown(historyAt(view, job, here)) &&
+    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '87:44'), '87:34'))
+  if (present > role && !rediscovers || present === stopped && job.task !== taskStart) {
     return WrongRole$({ kind: 'WrongRole' })
   }
   for (const t of limits.tickets.items) {
@@ -217,19 +268,20 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   if (recovering && has(view.memory.newcomers, target) && !held.items.some(s => s.node === target)) {
     return WithoutQuorum$({ kind: 'WithoutQuorum' })
   }
-  if (!limits.isCounted) {
+  if (!limits.isCounted && !(limits.isCountedOnline && view.roles !== null)) {
     return null
   }
+  const countsOffline = limits.isCounted && limits.fencing && !recovering
   const nodes = setOf<NodeId>(
-    pairs(view.cluster.hosts).filter(
-      ([n, h]) => isOnline(itemAt(cib.nodes, h, '97:65')) || limits.fencing && !recovering
-    ).map(([n, h]) => n),
+    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '113:65')) || countsOffline).map(
+      ([n, h]) => n
+    ),
   )
   const name2 = first(activeOpposites(view, limits, job, role, nodes))
   if (name2 !== null) {
     return OppositeMayBeActive$({ kind: 'OppositeMayBeActive', resource: name2 })
   } else {}
-  if (valueAt(limits.most, role, '101:6') >= int(size(view.cluster.hosts) * size(numbers), '101:27')) {
+  if (valueAt(limits.most, role, '117:6') >= int(size(view.cluster.hosts) * size(numbers), '117:27')) {
     return null
   }
   const others = without(
@@ -241,8 +293,8 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
     s2 => !others.items.some(t3 => t3.number === s2.number && isMigratingTo(view, job, s2, t3.node)),
   )
   const most: number = recovering
-    ? Math.min(size(held), valueAt(limits.most, role, '105:49'))
-    : valueAt(limits.most, role, '105:73')
+    ? Math.min(size(held), valueAt(limits.most, role, '121:49'))
+    : valueAt(limits.most, role, '121:73')
   return size(rivals) >= most
     ? MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>(rivals.items.map(s3 => s3.node)) })
     : null
@@ -250,21 +302,21 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
 
 /**
  * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
- * (spec/cluster/gate.mu:110)
+ * (spec/cluster/gate.mu:126)
  */
 export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
-  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '111:38'), '111:15')
+  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '127:38'), '127:15')
   return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
 }
 
-/** spec/cluster/gate.mu:115 */
+/** spec/cluster/gate.mu:131 */
 export function constrains(t: Ticket, role: number): boolean {
   return t.role !== promoted || role === promoted
 }
 
 /**
  * The resources that may be active, and that need the absence of one of this resource's tickets, or the reverse.
- * (spec/cluster/gate.mu:118)
+ * (spec/cluster/gate.mu:134)
  */
 export function activeOpposites(
   view: GateView,
@@ -286,7 +338,7 @@ export function activeOpposites(
   return names
 }
 
-/** spec/cluster/gate.mu:134 */
+/** spec/cluster/gate.mu:150 */
 export function possibleHolders(
   view: GateView,
   limits: Limits,
@@ -303,35 +355,87 @@ export function possibleHolders(
   return all
 }
 
-/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:151) */
+/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:167) */
 export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
-  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '152:37'), '152:14')
-  const anyRole: number = valueAt(limits.most, promoted, '153:20') > 0 ? promoted : started
+  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '168:37'), '168:14')
+  const anyRole: number = valueAt(limits.most, promoted, '169:20') > 0 ? promoted : started
   if (isUnaccountedFor(view.cluster.cib, node) && !(has(view.excused, slot.node) && isBannedFrom(limits, node))) {
     return anyRole
   }
-  const history = historyOf(nodeHistoryOf(node), alter(job, { number: slot.number }))
-  const isUnknown = history.cleanedUp || size(history.outcomes) === 0
-  if (isUnknown && isOnline(node)) {
+  const history = historyAt(view, job, slot)
+  if (isUnknown(history) && isOnline(node)) {
     if (isProbedOn(limits, node) && !has(get(view.memory.erased, job.name) ?? emptySet<NodeId>(), slot.node)) {
       return anyRole
     }
-    if (!history.outcomes.items.some(o => o.status === statusPending)) {
-      return stopped
-    }
   }
   const mayHaveArrived = isOnline(node) && has(get(view.memory.unverified, job.name) ?? emptySet<Slot>(), slot)
-  const wasDemoted = !limits.fencesAfterStop &&
-    !node.failures.items.some(f => f.name === job.name && f.task === taskDemote)
-  const roles = new List<number>(
-    history.outcomes.items.map(o2 => highestRoleAfter(o2, has(limits.ignoredFailures, o2.task), wasDemoted)),
+  const isTrusted = isUnknown(history) &&
+    isOnline(node) &&
+    !history.outcomes.items.some(o => o.status === statusPending)
+  const least2: number = mayHaveArrived && !isTrusted ? started : stopped
+  const table = view.roles
+  if (table !== null) {
+    const isBeingProbed = history.outcomes.items.some(
+      o2 => isActionEntry(o2) && o2.task === taskMonitor && o2.status === statusPending
+    )
+    const record = recordOf(table, slot.node, alter(instanceIn(job), { number: slot.number }))
+    return isBeingProbed ? anyRole : Math.min(anyRole, Math.max(roleIn(record), least2))
+  } else {}
+  return isTrusted ? stopped : Math.min(anyRole, inferredRoleAt(node, history, limits, least2))
+}
+
+/** spec/cluster/gate.mu:191 */
+export function isUnknown(history: History): boolean {
+  return history.cleanedUp || size(history.outcomes) === 0
+}
+
+/** spec/cluster/gate.mu:192 */
+export function historyAt(view: GateView, job: Job, slot: Slot): History {
+  return historyOf(
+    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '193:50'), '193:27')),
+    alter(job, { number: slot.number }),
   )
-  return Math.min(anyRole, max(append(roles, mayHaveArrived ? started : stopped), '169:23'))
+}
+
+/** spec/cluster/gate.mu:194 */
+export function entriesAt(view: GateView, job: Job, slot: Slot): List<Outcome> {
+  return historyAt(view, job, slot).outcomes
+}
+
+/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:197) */
+export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
+  const entries = entriesAt(view, job, source)
+  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '199:42'), '199:19').name
+  return pendingMigrationTarget(entries) === name2 ||
+    given(
+      lastAction(entries),
+      it => it !== null ? it.task === taskMigrateTo && it.target === name2 && !showsFailure(it) : false,
+    )
+}
+
+/** spec/cluster/gate.mu:207 */
+export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean {
+  return keysOf(view.cluster.hosts).items.some(
+    n => isMigratingTo(view, job, Slot$({ node: n, number: job.number }), target)
+  )
+}
+
+/**
+ * Such a ring infers the role from the history, as its older members do. `GateInfers` (cluster/models/gate-roles) shows that the result can
+ * be too low. (spec/cluster/gate.mu:214)
+ */
+export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits, least2: number): number {
+  const wasDemoted = !limits.fencesAfterStop &&
+    !node.failures.items.some(f => f.name === history.name && f.task === taskDemote)
+  const roles = new List<number>(
+    history.outcomes.items.map(o => highestRoleAfter(o, has(limits.ignoredFailures, o.task), wasDemoted)),
+  )
+  return max(append(roles, least2), '218:10')
 }
 
 /**
  * The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
- * (spec/cluster/gate.mu:173)
+ * (spec/cluster/gate.mu:222)
  */
 export function highestRoleAfter(o: Outcome, ignored: boolean, wasDemoted: boolean): number {
   const seen = Math.max(stopped, roleShownBy(o.code))
@@ -370,30 +474,4 @@ export function highestRoleAfter(o: Outcome, ignored: boolean, wasDemoted: boole
   {
     return started
   }
-}
-
-/** spec/cluster/gate.mu:191 */
-export function entriesAt(view: GateView, job: Job, slot: Slot): List<Outcome> {
-  return historyOf(
-    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '193:42'), '193:19')),
-    alter(job, { number: slot.number }),
-  ).outcomes
-}
-
-/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:198) */
-export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
-  const entries = entriesAt(view, job, source)
-  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '200:42'), '200:19').name
-  return pendingMigrationTarget(entries) === name2 ||
-    given(
-      lastAction(entries),
-      it => it !== null ? it.task === taskMigrateTo && it.target === name2 && !showsFailure(it) : false,
-    )
-}
-
-/** spec/cluster/gate.mu:208 */
-export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean {
-  return keysOf(view.cluster.hosts).items.some(
-    n => isMigratingTo(view, job, Slot$({ node: n, number: job.number }), target)
-  )
 }

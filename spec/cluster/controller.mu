@@ -18,6 +18,7 @@
 /// - `results`: records the results of operations and fencing.
 /// - `replanning`: plans again when `cluster/planner` says so.
 /// - `activation`: passes each start, promotion and migration through `cluster/gate`.
+/// - `roles`: remembers for the gate the highest role that each instance may have.
 /// - `plan-digests`: verifies that all members have the same plan.
 /// - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
 /// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
@@ -84,6 +85,9 @@ machine Controller {
     window: int = 128
     /// Whether members compare digests of their plans. Daemons do. Most models compare the replicas themselves.
     comparesPlans: bool = false
+    /// Whether members carry their records of roles across rings. Daemons do. A model can leave this message out if its histories show
+    /// every role, because the records are then rebuilt from those.
+    carriesRoles: bool = false
     /// Whether `Proposal` has an effect. Only the checks of the gate set this.
     takesProposals: bool = false
   }
@@ -221,6 +225,7 @@ machine Controller {
       }
       CarriedOver(theirs, carryover) where theirs == ring => carried[from] := carryover
       NeverQuorate(theirs) where theirs == ring => neverQuorate := neverQuorate + { from }
+      RolesKnown(theirs, report) where theirs == ring => roleReports[from] := report
       InDoubt(theirs, resources) where theirs == ring => doubts := doubts + resources
       HasQuorum(now) where from in keys(reports) => reports[from].quorate := now
       OperationResult(job, ending) where from in keys(reports) => reports[from].own := afterResult(
@@ -230,6 +235,9 @@ machine Controller {
       )
       Fenced(node, done, _) where done and from in keys(reports) => {
         reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])
+        if from in roleReports and node != from {
+          roleReports[from].roles := roleReports[from].roles - { node }
+        }
         if from == self { fenced := fenced - { node } }
       }
       RebootReported(theirs, node) where theirs == ring => answerReboot(node, from)
@@ -325,6 +333,8 @@ machine Controller {
   include cluster/controller/replanning
 
   include cluster/controller/activation
+
+  include cluster/controller/roles
 
   include cluster/controller/plan-digests
 

@@ -4,22 +4,23 @@
 /// `cluster/properties` therefore does not depend on which starts and promotions the scheduler proposes, nor on their order:
 ///
 /// 1. Every member records an admitted action as pending at the same point of the total order, before it begins.
-/// 2. From then on its node counts as a holder of the role, until a successful result or its fencing shows otherwise. So does a node
-///    of which nothing is known.
+/// 2. From then on its node counts as a holder of the role, until a result, its fencing or an operator's confirmation shows otherwise.
+///    So does a node of which nothing is known.
 /// 3. An action is admitted only while there are fewer other holders than the configuration allows.
 ///
 /// The gate cannot make a stop or a fencing happen. That a site gives up a lost ticket in time still depends on `cluster/planner`.
 ///
-/// `gate/limits` reads the configuration, and `gate/memory` has the few facts that histories lose. cluster/models/gate proposes arbitrary
-/// actions, and cluster/mutants/gate leaves out each clause.
+/// `gate/limits` reads the configuration, `gate/roles` remembers the holders, and `gate/memory` has the facts of one ring.
+/// cluster/models/gate proposes arbitrary actions, and cluster/mutants/gate leaves out each clause.
 
-use policy/cib: OpHistoryEntry, Ticket
+use policy/cib: History, NodeEntry, OpHistoryEntry, Ticket
 use policy/ocf: exitInvalidParameter, exitNotInstalled, roleShownBy, statusDone, statusNotInstalled, statusPending,
   taskDemote, taskMigrateFrom, taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
 use policy/state: promoted, started, stopped
 use policy/unpack/nodes: isSatellite
 use cluster/gate/limits: Limits, isBannedFrom, isProbedOn, limitsOf
 use cluster/gate/memory: GateMemory, Slot, holdersOf, isUnaccountedFor, pendingMigrationTarget
+use cluster/gate/roles: RoleTable, hasPendingAction, instanceIn, recordOf, roleIn
 use cluster/messages: Cluster
 use cluster/migration: migratable
 use cluster/outcomes: Job, historyOf, isActionEntry, isConfigured, isMonitorEntry, lastAction, nodeHistoryOf,
@@ -28,8 +29,14 @@ use cluster/peers: isOnline
 use cluster/ticket-loss: dependents
 
 /// What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
-/// period, and have stopped everything that the configuration bans from them.
-type GateView = { cluster: Cluster, rebooting: set<Node>, excused: set<Node>, memory: GateMemory }
+/// period, and have stopped everything that the configuration bans from them. A ring before `rolesProtocol` has no `roles`.
+type GateView = {
+  cluster: Cluster,
+  rebooting: set<Node>,
+  excused: set<Node>,
+  memory: GateMemory,
+  roles: RoleTable? = None
+}
 
 type Refusal =
   | NotConfigured
@@ -46,6 +53,8 @@ type Refusal =
 
 /// Every member emits this when the gate refuses an action of `node`.
 signal ActivationRefused(node: Node, job: Job, refusal: Refusal)
+/// The scheduler takes a resource for stopped, but the gate does not. The site therefore does not report that it has vacated the ticket.
+signal TicketHeldBack(ticket: text, resource: text, nodes: set<Node>)
 
 fn isActivation(job: Job): bool = job.task in { taskStart, taskPromote, taskMigrateTo, taskMigrateFrom }
 
@@ -68,11 +77,17 @@ fn refusalOf(view: GateView, node: Node, job: Job, target: Node): Refusal? {
   if not isAvailable(view, limits, target) { return Some(NodeUnavailable) }
 
   // The action replaces the last one in the history, and must not hide a role.
-  if exists o in entriesAt(view, job, here): isActionEntry(o) and o.status == statusPending {
-    return Some(ActionPending)
-  }
+  if hasPendingAction(entriesAt(view, job, here)) { return Some(ActionPending) }
   let present = highestRoleAt(view, limits, job, here)
-  if present > role or present == stopped and job.task != taskStart { return Some(WrongRole) }
+  // Where nothing is probed, a start is the only way to find an instance again after a refresh.
+  let rediscovers =
+    view.roles != None
+      and job.task == taskStart
+      and isUnknown(historyAt(view, job, here))
+      and not isProbedOn(limits, cib.nodes[view.cluster.hosts[node]])
+  if present > role and not rediscovers or present == stopped and job.task != taskStart {
+    return Some(WrongRole)
+  }
 
   for t in limits.tickets {
     if constrains(t, role) and get(cib.tickets, t.ticket) != Some(false) {
@@ -93,8 +108,9 @@ fn refusalOf(view: GateView, node: Node, job: Job, target: Node): Refusal? {
     return Some(WithoutQuorum)
   }
 
-  if not limits.isCounted { return None }
-  let nodes = { n for n, h in view.cluster.hosts where isOnline(cib.nodes[h]) or limits.fencing and not recovering }
+  if not limits.isCounted and not (limits.isCountedOnline and view.roles != None) { return None }
+  let countsOffline = limits.isCounted and limits.fencing and not recovering
+  let nodes = { n for n, h in view.cluster.hosts where isOnline(cib.nodes[h]) or countsOffline }
   if first(activeOpposites(view, limits, job, role, nodes)) is Some(name) {
     return Some(OppositeMayBeActive(name))
   }
@@ -154,19 +170,52 @@ fn highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): int {
   if isUnaccountedFor(view.cluster.cib, node) and not (slot.node in view.excused and isBannedFrom(limits, node)) {
     return anyRole
   }
-  let history = historyOf(nodeHistoryOf(node), job with { number: slot.number })
-  let isUnknown = history.cleanedUp or history.entries == []
-  if isUnknown and isOnline(node) {
+  let history = historyAt(view, job, slot)
+  if isUnknown(history) and isOnline(node) {
     if isProbedOn(limits, node) and slot.node not in get(view.memory.erased, job.name) ?? {} {
       return anyRole
     }
-    if no o in history.entries: o.status == statusPending { return stopped }
   }
   let mayHaveArrived = isOnline(node) and slot in get(view.memory.unverified, job.name) ?? {}
+  let isTrusted = isUnknown(history) and isOnline(node) and no o in history.entries: o.status == statusPending
+  let least = if mayHaveArrived and not isTrusted then started else stopped
+  if view.roles is Some(table) {
+    let isBeingProbed =
+      exists o in history.entries: isActionEntry(o) and o.task == taskMonitor and o.status == statusPending
+    let record = recordOf(table, slot.node, instanceIn(job) with { number: slot.number })
+    return if isBeingProbed then anyRole else min(anyRole, max(roleIn(record), least))
+  }
+  return if isTrusted then stopped else min(anyRole, inferredRoleAt(node, history, limits, least))
+}
+
+fn isUnknown(history: History): bool = history.cleanedUp or history.entries == []
+fn historyAt(view: GateView, job: Job, slot: Slot): History =
+  historyOf(nodeHistoryOf(view.cluster.cib.nodes[view.cluster.hosts[slot.node]]), job with { number: slot.number })
+fn entriesAt(view: GateView, job: Job, slot: Slot): list<OpHistoryEntry> = historyAt(view, job, slot).entries
+
+/// Whether `migrate_to` is in flight or has succeeded in a slot.
+fn isMigratingTo(view: GateView, job: Job, source: Slot, target: Node): bool {
+  let entries = entriesAt(view, job, source)
+  let name = Some(view.cluster.cib.nodes[view.cluster.hosts[target]].name)
+  return
+    pendingMigrationTarget(entries) == name
+      or match lastAction(entries) {
+        Some(o) => o.task == taskMigrateTo and o.target == name and not showsFailure(o)
+        None => false
+      }
+}
+fn isArrivingAt(view: GateView, job: Job, target: Node): bool =
+  exists n in keys(view.cluster.hosts): isMigratingTo(view, job, Slot(node: n, number: job.number), target)
+
+// ---------------------------------------------------------------- rings before `rolesProtocol`
+
+/// Such a ring infers the role from the history, as its older members do. `GateInfers` (cluster/models/gate-roles) shows that the result can
+/// be too low.
+fn inferredRoleAt(node: NodeEntry, history: History, limits: Limits, least: int): int {
   // Where a failed stop is not followed by fencing, the role before it matters. Only the fail counts still show that.
-  let wasDemoted = not limits.fencesAfterStop and no f in node.failures: f.name == job.name and f.task == taskDemote
+  let wasDemoted = not limits.fencesAfterStop and no f in node.failures: f.name == history.name and f.task == taskDemote
   let roles = [highestRoleAfter(o, o.task in limits.ignoredFailures, wasDemoted) for o in history.entries]
-  return min(anyRole, max(append(roles, if mayHaveArrived then started else stopped)))
+  return max(append(roles, least))
 }
 
 /// The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
@@ -187,23 +236,3 @@ fn highestRoleAfter(o: OpHistoryEntry, ignored: bool, wasDemoted: bool): int {
     _ => started
   }
 }
-
-fn entriesAt(view: GateView, job: Job, slot: Slot): list<OpHistoryEntry> =
-  historyOf(
-    nodeHistoryOf(view.cluster.cib.nodes[view.cluster.hosts[slot.node]]),
-    job with { number: slot.number }
-  ).entries
-
-/// Whether `migrate_to` is in flight or has succeeded in a slot.
-fn isMigratingTo(view: GateView, job: Job, source: Slot, target: Node): bool {
-  let entries = entriesAt(view, job, source)
-  let name = Some(view.cluster.cib.nodes[view.cluster.hosts[target]].name)
-  return
-    pendingMigrationTarget(entries) == name
-      or match lastAction(entries) {
-        Some(o) => o.task == taskMigrateTo and o.target == name and not showsFailure(o)
-        None => false
-      }
-}
-fn isArrivingAt(view: GateView, job: Job, target: Node): bool =
-  exists n in keys(view.cluster.hosts): isMigratingTo(view, job, Slot(node: n, number: job.number), target)

@@ -16,6 +16,7 @@ use cluster/fence-events: FenceEvent
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, withAttributes
 use cluster/fence-levels: Call
 use cluster/fencer: Request, SwitchOn
+use cluster/gate/role-reports: RoleReport
 use cluster/peers: Absence
 use cluster/recovery: RecoveryHint
 use cluster/remote-messages: RemoteReport, Directive, RemoteSession
@@ -86,6 +87,9 @@ type ShutdownLock = { node: Node, since: int? }
 /// The cluster's time and the locks by resource, as a member last knew them.
 type Carryover = { time: LocalTime?, locks: map<text, ShutdownLock> }
 
+/// An operator states that a resource has at most this role on a node. `number` selects one instance of a globally unique clone.
+type RoleConfirmation = { resource: text, number: int?, node: Node, role: int }
+
 /// A request to the cluster, from an operator or from the daemon itself.
 type ClusterRequest as "Order" =
   // Replaces the CIB. `changed` lists the resources whose parameters differ, and which therefore restart or reload.
@@ -113,6 +117,16 @@ type ClusterRequest as "Order" =
   | RequestShutdown as "Retire"
   // Changes nothing. Its acknowledgement shows that all members have processed every earlier message.
   | Barrier
+  // Lowers the role that the gate remembers (see `cluster/gate/confirmation`).
+  | ConfirmRole(confirmation: RoleConfirmation)
+
+/// Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
+fn isPerishable(order: ClusterRequest): bool =
+  order is LeaseTicket(_, _, _)
+    or order is ConfirmFenced(_)
+    or order is ConfirmRole(_)
+    or order is Fence(_, _)
+    or order is FenceAtOnce(_, _)
 
 /// The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
 /// was sent on an earlier ring.
@@ -236,6 +250,8 @@ type ControllerMessage as "CibWord" =
   | NeverQuorate(ring: Ring)
   // An action that a faulty scheduler might propose. Only models and the simulation send it, and daemons ignore it.
   | Proposal(node: Node, job: Job)
+  // Sent before `StateReport`, unless it is empty: the highest roles that instances may have (`cluster/controller/roles`).
+  | RolesKnown(ring: Ring, report: RoleReport)
 
 /// Multicasts a message to all members, including this one.
 signal Announce(msg as "word": ControllerMessage)

@@ -27,6 +27,7 @@ use totem/types: Ring, Regular, SyncDone, Transitional
 use cluster/properties: Revised, Acknowledged, InForce
 use cluster/nodelist: AmendNodes
 use policy/values: NameValueSet, merged, emptyContext, boolValue
+export use cluster/messages: isPerishable
 use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announced, SubmitRequest, RequestAnswered,
   Withdraw, FirstCib, Loaded, ProtocolAgreed, Reconfigured, Serving, ApplyRequest, booleanValue, Drain, mappingOf,
   ringNodesOf, withMapping
@@ -128,10 +129,6 @@ fn edited(cluster: Cluster, edit: Edit): list<Cluster> = match edit.content {
   Rewritten(source) => [cluster with { source: source }]
   Delta(source, compiled) => patched(cluster, source, compiled)
 }
-
-/// Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
-fn isPerishable(order: ClusterRequest): bool =
-  order is LeaseTicket(_, _, _) or order is ConfirmFenced(_) or order is Fence(_, _) or order is FenceAtOnce(_, _)
 
 fn needsQuorum(order: ClusterRequest): bool = not (order == RequestShutdown or order == Barrier or order is CleanUp(_))
 

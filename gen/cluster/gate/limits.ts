@@ -4,7 +4,9 @@ import {
   alter,
   among,
   append,
+  emptyMap,
   emptySet,
+  first,
   get,
   has,
   indices,
@@ -58,15 +60,17 @@ const { int, itemAt, max, min, range, valueAt } = partialOps(file)
  * - `most`: by role, how many nodes may have one of these started, and how many instances in all may be promoted.
  * - `isCounted`: `most` applies. It does not to a fence device, to a resource that may start before a fencing (`requires`), or to one
  * that is found and stopped through its `container`.
+ * - `isCountedOnline`: `most` applies at least to the nodes that are online. `requires` does not lift that.
  * - `recoverable`: the highest role that `no-quorum-policy` lets a partition without quorum recover.
- * - `ignoredFailures`: the operations with `on-fail=ignore`.
+ * - `ignoredFailures`, `fencesAfterStop`: the tasks with `on-fail=ignore`, and whether a failed stop is fenced. Only `inferredRoleAt` reads them.
  * - `locations`, `tickets`, `unowned`, `opposites`: the constraints on the resource and on its parents.
- * (spec/cluster/gate/limits.mu:21)
+ * (spec/cluster/gate/limits.mu:22)
  */
 export type Limits = Rec & {
   readonly numbers: SortedSet<number | null>
   readonly most: SortedMap<number, number>
   readonly isCounted: boolean
+  readonly isCountedOnline: boolean
   readonly fencing: boolean
   readonly fencesAfterStop: boolean
   readonly needsQuorum: boolean
@@ -87,6 +91,7 @@ export const LimitsShape: RecordShape = {
     { name: 'numbers', shape: { kind: 'set', of: { kind: 'option', of: { kind: 'int' } } } },
     { name: 'most', shape: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
     { name: 'isCounted', shape: { kind: 'bool' } },
+    { name: 'isCountedOnline', shape: { kind: 'bool' } },
     { name: 'fencing', shape: { kind: 'bool' } },
     { name: 'fencesAfterStop', shape: { kind: 'bool' } },
     { name: 'needsQuorum', shape: { kind: 'bool' } },
@@ -104,6 +109,7 @@ const Limits$ = maker<Limits>(
   'numbers',
   'most',
   'isCounted',
+  'isCountedOnline',
   'fencing',
   'fencesAfterStop',
   'needsQuorum',
@@ -116,27 +122,28 @@ const Limits$ = maker<Limits>(
   'opposites',
 )
 
-/** The limits of a configured primitive. (spec/cluster/gate/limits.mu:38) */
+/** The limits of a configured primitive. (spec/cluster/gate/limits.mu:40) */
 export function limitsOf(cib: Cib, name2: string): Limits {
   const family = lineage(
     cib,
     min(
-      new List<number>(indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '39:74').name === name2)),
-      '39:29',
+      new List<number>(indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '41:74').name === name2)),
+      '41:29',
     ),
   )
-  const entry = itemAt(cib.resources, max(family, '40:29'), '40:15')
-  const top = itemAt(cib.resources, min(family, '41:27'), '41:13')
-  const clone = metaAttributes(cib, setOf<number>([min(family, '42:37')]))
+  const entry = itemAt(cib.resources, max(family, '42:29'), '42:15')
+  const top = itemAt(cib.resources, min(family, '43:27'), '43:13')
+  const clone = metaAttributes(cib, setOf<number>([min(family, '44:37')]))
   const instances: number = top.sort === 'Clone' ? Math.max(0, scoreValue(clone, 'clone-max', size(cib.nodes))) : 1
   const isUnique = top.sort === 'Clone' && isGloballyUnique(cib, top, clone)
   const isPromotable = top.sort === 'Clone' && boolValue(clone, 'promotable', false)
   const meta = merge(clone, metaAttributes(cib, family))
   const requires = textValue(meta, 'requires', '')
   const fencing = isFencingEnabled(cib)
+  const isCountedOnline = entry.class !== 'stonith' && !has(meta, '#container')
   return Limits$({
     numbers: isUnique
-      ? setOf<number | null>(range(0, int(instances - 1, '50:56'), '50:50').items.map(i => i))
+      ? setOf<number | null>(range(0, int(instances - 1, '53:56'), '53:50').items.map(i => i))
       : setOf<number | null>([null]),
     most: mapOf<number, number>(
       [
@@ -147,9 +154,8 @@ export function limitsOf(cib: Cib, name2: string): Limits {
         ],
       ],
     ),
-    isCounted: entry.class !== 'stonith' &&
-      !has(meta, '#container') &&
-      !(fencing && among<string>(requires, 'quorum', 'nothing')),
+    isCounted: isCountedOnline && !(fencing && among<string>(requires, 'quorum', 'nothing')),
+    isCountedOnline,
     fencing,
     fencesAfterStop: fencing && subset(onFailValues(cib, entry, taskStop), setOf<string>(['', 'fence'])),
     needsQuorum: requires !== 'nothing' && quorumPolicyOf(cib) !== 'ignore',
@@ -167,40 +173,40 @@ export function limitsOf(cib: Cib, name2: string): Limits {
   })
 }
 
-/** spec/cluster/gate/limits.mu:76 */
+/** spec/cluster/gate/limits.mu:78 */
 export function isFencingEnabled(cib: Cib): boolean {
   const options = merged(cib.settings, emptyContext)
   return boolValue(options, 'fencing-enabled', boolValue(options, 'stonith-enabled', true))
 }
 
-/** spec/cluster/gate/limits.mu:81 */
+/** spec/cluster/gate/limits.mu:83 */
 export function quorumPolicyOf(cib: Cib): string {
   return textValue(merged(cib.settings, emptyContext), 'no-quorum-policy', 'stop')
 }
 
-/** spec/cluster/gate/limits.mu:82 */
+/** spec/cluster/gate/limits.mu:84 */
 export function recoverableRole(cib: Cib): number {
   return get(mapOf<string, number>([['freeze', promoted], ['demote', started]]), quorumPolicyOf(cib)) ?? stopped
 }
 
-/** spec/cluster/gate/limits.mu:84 */
+/** spec/cluster/gate/limits.mu:86 */
 export function contextOf(entry: ResourceEntry): About {
   return alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
 }
 
-/** The meta-attributes of the innermost of these nested resources. (spec/cluster/gate/limits.mu:88) */
+/** The meta-attributes of the innermost of these nested resources. (spec/cluster/gate/limits.mu:90) */
 export function metaAttributes(cib: Cib, family: SortedSet<number>): SortedMap<string, Value> {
-  const context = contextOf(itemAt(cib.resources, max(family, '89:41'), '89:27'))
+  const context = contextOf(itemAt(cib.resources, max(family, '91:41'), '91:27'))
   let all: SortedMap<string, Value> = merged(cib.resourceDefaults, context)
   for (const e of family.items) {
-    all = merge(all, merged(itemAt(cib.resources, e, '91:41').meta, context))
+    all = merge(all, merged(itemAt(cib.resources, e, '93:41').meta, context))
   }
   return all
 }
 
 /**
  * The values of `on-fail` among the operations of one name. An empty text stands for the default.
- * (spec/cluster/gate/limits.mu:96)
+ * (spec/cluster/gate/limits.mu:98)
  */
 export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): SortedSet<string> {
   const context = alter(contextOf(entry), { operation: task })
@@ -213,7 +219,36 @@ export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): Sort
   return size(own) === 0 || task === taskMonitor ? union(own, setOf<string>([usual])) : own
 }
 
-/** spec/cluster/gate/limits.mu:107 */
+/**
+ * Whether an action, as opposed to a recurring monitor, has `on-fail=ignore`, or is a stop that the resource's container completes.
+ * (spec/cluster/gate/limits.mu:110)
+ */
+export function isFailureWaived(cib: Cib, name2: string, task: string): boolean {
+  const named = new List<number>(
+    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '111:56').name === name2),
+  )
+  if (size(named) === 0) {
+    return false
+  }
+  const entry = itemAt(cib.resources, itemAt(named, 0, '113:29'), '113:15')
+  const context = alter(contextOf(entry), { operation: task, interval: 0 })
+  const own = first(
+    new List<SortedMap<string, Value>>(
+      entry.operations.items.filter(o => o.name === task && o.interval === 0).map(
+        o => merge(merged(o.blocks, context), o.values)
+      ),
+    ),
+  ) ??
+    emptyMap<string, Value>()
+  return among<string>(
+    textValue(merge(merged(cib.operationDefaults, context), own), 'on-fail', ''),
+    'ignore',
+    'nothing',
+  ) ||
+    task === taskStop && has(metaAttributes(cib, lineage(cib, itemAt(named, 0, '120:80'))), '#container')
+}
+
+/** spec/cluster/gate/limits.mu:123 */
 export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location> {
   let all: List<Location> = List.of<Location>()
   for (const constraint of cib.constraints.items) {
@@ -235,7 +270,7 @@ export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location>
 
 /**
  * The score that a location gives a node in every role, if it applies there.
- * (spec/cluster/gate/limits.mu:116)
+ * (spec/cluster/gate/limits.mu:132)
  */
 export function scoreOn(l: Location, node: NodeEntry): number | null {
   const attributes = attributesOf(node)
@@ -244,25 +279,25 @@ export function scoreOn(l: Location, node: NodeEntry): number | null {
   }
   const name2 = l.attribute
   if (name2 === null) return l.score
-  return has(attributes, name2) ? valueAt(attributes, name2, '121:46').score : null
+  return has(attributes, name2) ? valueAt(attributes, name2, '137:46').score : null
 }
 
 /**
  * Whether `resource-discovery=exclusive` confines the resource to other nodes.
- * (spec/cluster/gate/limits.mu:126)
+ * (spec/cluster/gate/limits.mu:142)
  */
 export function isConfinedElsewhere(limits: Limits, node: NodeEntry): boolean {
   const exclusive = new List<Location>(limits.locations.items.filter(l => l.discovery === 'exclusive'))
   return size(exclusive) !== 0 && exclusive.items.every(l2 => scoreOn(l2, node) === null)
 }
 
-/** spec/cluster/gate/limits.mu:131 */
+/** spec/cluster/gate/limits.mu:147 */
 export function isBannedFrom(limits: Limits, node: NodeEntry): boolean {
   return isConfinedElsewhere(limits, node) ||
     limits.locations.items.some(l => (scoreOn(l, node) ?? 0) <= negate(infinity))
 }
 
-/** spec/cluster/gate/limits.mu:134 */
+/** spec/cluster/gate/limits.mu:150 */
 export function isProbedOn(limits: Limits, node: NodeEntry): boolean {
   return limits.probes &&
     !isConfinedElsewhere(limits, node) &&

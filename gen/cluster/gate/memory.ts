@@ -44,7 +44,7 @@ import { isSatellite } from '../../policy/unpack/nodes.ts'
 import { boolValue, emptyContext, merged } from '../../policy/values.ts'
 
 /**
- * The facts that `cluster/gate` needs and that the histories do not keep. They last for one ring, and none is taken from a graph.
+ * The facts that `cluster/gate` needs for one ring, and that the histories do not keep. None is taken from a graph.
  */
 
 const file = 'spec/cluster/gate/memory.mu'

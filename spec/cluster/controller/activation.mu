@@ -11,7 +11,7 @@ use cluster/outcomes: Job
 use cluster/planner/replanning: replansAtRefusal
 use cluster/progress: indexOf
 use cluster/steps: withSuccessors
-use cluster/versions: gateProtocol
+use cluster/versions: gateProtocol, rolesProtocol
 
 type RefusedAction = { node: Node, job: Job, refusal: Refusal }
 
@@ -35,28 +35,28 @@ part of Controller {
       cluster: withTransientAttributes(replica.cluster, attributes),
       rebooting: nodesBeingRebooted(reports),
       excused: inGracePeriod,
-      memory: memory
+      memory: memory,
+      roles: if ringProtocol >= rolesProtocol then Some(roles) else None
     )
 
   /// Whether an operation may begin. `id` is its step, if it has one.
   routine passGate(host: int, job: Job, route: Route?, id: int?): bool {
-    if ringProtocol < gateProtocol or not isActivation(job) and job.name not in memory.unverified {
-      return true
-    }
     let node = nodeAt(host)
     let target = match route {
       Some(given) where job.task == taskMigrateTo =>
         min({ n for n, h in replica.cluster.hosts where replica.cluster.cib.nodes[h].name == given.target })
       _ => node
     }
-    if (if isActivation(job) then refusalOf(gateView(), node, job, target) else None) is Some(refusal) {
+    let isGated = ringProtocol >= gateProtocol
+    if (if isGated and isActivation(job) then refusalOf(gateView(), node, job, target) else None) is Some(refusal) {
       emit ActivationRefused(node, job: job, refusal: refusal)
       if id is Some(step) {
         dropRefused(step, RefusedAction(node: node, job: job, refusal: refusal))
       }
       return false
     }
-    rememberOperation(memory, replica.cluster, job, target)
+    if isGated { rememberOperation(memory, replica.cluster, job, target) }
+    raiseRole(node, job, target)
     return true
   }
 

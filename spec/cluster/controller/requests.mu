@@ -25,6 +25,7 @@ part of Controller {
         replica.cluster.hosts[node]
       )
       ConfirmFenced(node) where node not in online() => recordFenced(node)
+      ConfirmRole(confirmation) => confirmRole(confirmation, from)
       Fence(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from, false)
       FenceAtOnce(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from, true)
       SetTicket(ticket, granted, standby) => trackTicketStop(ticket, standby or not granted)
@@ -112,6 +113,9 @@ part of Controller {
     let changed = edited + datedParameters(before) + datedParameters(cluster.cib)
     configure(cluster, changed)
     when phase == Acting else "the configuration changes only while the controller acts"
+    roles := roles & (keys(cluster.hosts) + members)
+    // A member may have entered the CIB, and `on-fail` may have changed.
+    reconcileRoles(keys(cluster.hosts))
     probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))
     // Record in the replica the probes that each member now starts in `probeInherited`.
     for n, h in cluster.hosts & keys(reports) {

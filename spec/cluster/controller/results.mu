@@ -25,6 +25,7 @@ part of Controller {
       }
       Some(h) => {
         setHostHistory(h, afterResult(hostHistory(h), job, notBackdated(job, ending)))
+        updateRole(from, job, ending)
         replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
         let command: StepCommand = RunOperation(host: h, job: job)
         let mine = get(index.flying, command) ?? {}
@@ -69,6 +70,7 @@ part of Controller {
     let h = replica.cluster.hosts[node]
     let alive = node in online()
     replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
+    roles := roles - { node }
     unlock({ name for name, lock in locks where lock.node == node })
     commandSatellite(h, Dismiss)
     // The fencing step ends, and so do the node's operations in flight, which will have no result.

@@ -47,6 +47,7 @@ part of Controller {
   on RemoteFound(node, own: theirs) in Acting {
     let h = replica.cluster.hosts[node]
     replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)
+    reconcileRoles({ node })
     finish({ id for id, s in steps & index.fences where hostOf(s) == Some(h) })
     requestFencing(fencing - { node })
     fenced := fenced - { node }

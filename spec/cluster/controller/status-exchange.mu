@@ -39,6 +39,8 @@ part of Controller {
     doubts := {}
     carried := {}
     neverQuorate := {}
+    roleReports := {}
+    if not config.carriesRoles { roles := {} }
     cancel startupTimeout
   }
 
@@ -54,7 +56,10 @@ part of Controller {
     if not established { seen := {} }
   }
 
-  on ResetUnproven { resetUnproven := true }
+  on ResetUnproven {
+    resetUnproven := true
+    mayHaveForgotten := true
+  }
 
   on SatellitesSupported { sendStatusReport() }
 
@@ -75,6 +80,7 @@ part of Controller {
     for n, h in cluster.hosts & fenced {
       replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
     }
+    roles := roles - (fenced - { self })
     fenced := {}
     let cib = replica.cluster.cib
     let returned = { n for n, h in cluster.hosts & members where isClean(cib.nodes[h]) and tracksSurvivors() }
@@ -99,6 +105,7 @@ part of Controller {
     if doubted != {} { emit Announce(msg: InDoubt(ring, resources: doubted)) }
     sendCarryover()
     reportIfNeverQuorate()
+    reportRoles()
     emit Announce(msg: StateReport(ring, report: mine))
   }
 
@@ -166,6 +173,7 @@ part of Controller {
     cib.panics := exists _, r in reports: r.panics
     cib.coordinator := get(replica.cluster.hosts, min(members))
     replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })
+    mergeRoles()
     // The nodes of a starting cluster join one by one, and must not be fenced for being late.
     awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members
     if awaitingNodes { arm startupTimeout } else { fresh := false }

@@ -56,6 +56,7 @@ part of Controller {
       members,
       not awaitingNodes
     )
+    roster.active := roster.active + holdersAmong(roster.gone)
     // A node that has left unmanaged resources active must stay in the CIB, or they would be started a second time.
     if ringProtocol >= identityProtocol { roster.gone := roster.gone - roster.active }
     emit RosterChanged(roster)
@@ -243,6 +244,7 @@ part of Controller {
     delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }
     for ticket, done in vacant {
       vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)
+      if vacant[ticket] { vacant[ticket] := confirmsVacancy(ticket) }
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }
     rearrange(plan.replans)
@@ -354,7 +356,7 @@ part of Controller {
         commandSatellite(h, Dismiss)
         when Some(h) == place() else "another node leaves"
         released := true
-        emit Departing(vacant: activeIn(own) == [] and inherited == {})
+        emit Departing(vacant: activeIn(own) == [] and inherited == {} and holdersAmong({ self }) == {})
         emit SubmitRequest(id: shutdownBarrierId, order: Barrier)
       }
       _ => ignore "pseudo-actions and fencing need no work here"

@@ -15,13 +15,15 @@ use cluster/ticket-loss: dependencies
 /// - `most`: by role, how many nodes may have one of these started, and how many instances in all may be promoted.
 /// - `isCounted`: `most` applies. It does not to a fence device, to a resource that may start before a fencing (`requires`), or to one
 ///   that is found and stopped through its `container`.
+/// - `isCountedOnline`: `most` applies at least to the nodes that are online. `requires` does not lift that.
 /// - `recoverable`: the highest role that `no-quorum-policy` lets a partition without quorum recover.
-/// - `ignoredFailures`: the operations with `on-fail=ignore`.
+/// - `ignoredFailures`, `fencesAfterStop`: the tasks with `on-fail=ignore`, and whether a failed stop is fenced. Only `inferredRoleAt` reads them.
 /// - `locations`, `tickets`, `unowned`, `opposites`: the constraints on the resource and on its parents.
 type Limits = {
   numbers: set<int?>,
   most: map<int, int>,
   isCounted: bool,
+  isCountedOnline: bool,
   fencing: bool,
   fencesAfterStop: bool,
   needsQuorum: bool,
@@ -46,6 +48,7 @@ fn limitsOf(cib: Cib, name: text): Limits {
   let meta = clone + metaAttributes(cib, family)
   let requires = textValue(meta, "requires", "")
   let fencing = isFencingEnabled(cib)
+  let isCountedOnline = entry.class != "stonith" and "#container" not in meta
   return Limits(
     numbers: if isUnique then { Some(i) for i in [0 .. instances - 1] } else { None },
     most: {
@@ -53,9 +56,8 @@ fn limitsOf(cib: Cib, name: text): Limits {
       promoted: if isPromotable then max(0, scoreValue(clone, "promoted-max", scoreValue(clone, "master-max", 1)))
       else 0
     },
-    isCounted: entry.class != "stonith"
-      and "#container" not in meta
-      and not (fencing and requires in { "quorum", "nothing" }),
+    isCountedOnline: isCountedOnline,
+    isCounted: isCountedOnline and not (fencing and requires in { "quorum", "nothing" }),
     fencing: fencing,
     fencesAfterStop: fencing and onFailValues(cib, entry, taskStop) subset { "", "fence" },
     needsQuorum: requires != "nothing" and quorumPolicyOf(cib) != "ignore",
@@ -102,6 +104,20 @@ fn onFailValues(cib: Cib, entry: ResourceEntry, task: text): set<text> {
     where o.name == task
   }
   return if own == {} or task == taskMonitor then own + { usual } else own
+}
+
+/// Whether an action, as opposed to a recurring monitor, has `on-fail=ignore`, or is a stop that the resource's container completes.
+fn isFailureWaived(cib: Cib, name: text, task: text): bool {
+  let named = [e for e in indices(cib.resources) where cib.resources[e].name == name]
+  if named == [] { return false }
+  let entry = cib.resources[named[0]]
+  let context = contextOf(entry) with { operation: task, interval: 0 }
+  let own =
+    first([merged(o.blocks, context) + o.values for o in entry.operations where o.name == task and o.interval == 0])
+      ?? {}
+  return
+    textValue(merged(cib.operationDefaults, context) + own, "on-fail", "") in { "ignore", "nothing" }
+      or task == taskStop and "#container" in metaAttributes(cib, lineage(cib, named[0]))
 }
 
 fn locationsOn(cib: Cib, family: set<int>): list<Location> {

@@ -1,4 +1,4 @@
-/// The facts that `cluster/gate` needs and that the histories do not keep. They last for one ring, and none is taken from a graph.
+/// The facts that `cluster/gate` needs for one ring, and that the histories do not keep. None is taken from a graph.
 
 use policy/cib: Cib, NodeEntry, OpHistoryEntry
 use policy/ocf: roleShownBy, showsWorking, statusDone, statusPending, taskMigrateFrom, taskMigrateTo, taskMonitor,

@@ -1,6 +1,7 @@
 /// Checks changes of the configuration under faults: an acknowledged change is not lost, and new parameters take effect.
 
 use cluster/properties: placesOf
+use cluster/versions: protocolVersion
 use cluster/models/cibs: sized, bare, promotable, unpromoted
 use cluster/models/world: Controlled, LoseDisk, Command, OperatorRequest, web
 use cluster/models/abstract-ring: Rooms, DaemonExited, Part, Tear, Mend, Kill, KillAll
@@ -167,7 +168,7 @@ model MixedReleases of ClusterGuarantees {
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
   always commonProtocol:
     forall n in members:
-      n.Controller.phase == Acting implies n.Controller.ringProtocol == (if 3 in n.replicas then 8 else 9)
+      n.Controller.phase == Acting implies n.Controller.ringProtocol == (if 3 in n.replicas then 8 else protocolVersion)
   sometimes failsOver: 2.Trials.active
   expect holds, distinct 93
 }

@@ -108,6 +108,14 @@ export const resource: Noun = new Noun('resource', 'show, create, move and chang
       ).option('--node <node>', 'only on this node, for a cleanup that names no resource'),
       (cleanup: string | undefined, node: string) => ({ cleanup: cleanup ?? true, node }),
     ),
+    change(
+      new Verb(
+        'confirm <resource> <node> <role>',
+        'declare it stopped or unpromoted there; if it is not, it runs twice',
+        'muster resource confirm db alpha stopped',
+      ),
+      (confirm: string, node: string, role: string) => ({ confirm, node, role }),
+    ),
     ...resourceActions,
   ],
 })

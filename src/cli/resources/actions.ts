@@ -125,6 +125,18 @@ export function confirmFenced(name: string): Change {
   }
 }
 
+export function confirmRole(resource: string, name: string, role: 'stopped' | 'unpromoted'): Change {
+  const request = { do: 'resources-confirm-role', resource, node: name, role } as const
+  return {
+    make: node => node<ChangeResult>(request),
+    propose: async (node, live) => {
+      requireQuorum(live)
+      await node({ ...request, dryRun: true })
+      return {}
+    },
+  }
+}
+
 /** Sets transient attributes, which last until the node leaves the cluster. */
 export function transient(name: string, values: Readonly<Record<string, string | null>>): Change {
   return {

@@ -9,7 +9,17 @@ import { printableName, value } from '../../runtime/protocol/cib-requests.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, liveCib, nodeAt, requestTimeoutMs } from '../shared/live.ts'
-import { cleanup, confirmFenced, fence, replacing, restart, standby, transient, unfence } from './actions.ts'
+import {
+  cleanup,
+  confirmFenced,
+  confirmRole,
+  fence,
+  replacing,
+  restart,
+  standby,
+  transient,
+  unfence,
+} from './actions.ts'
 import {
   actionIn,
   type Change,
@@ -44,6 +54,7 @@ const takes = {
   set: changeOptions,
   meta: [...changeOptions, 'force'],
   cleanup: [...changeOptions, 'node'],
+  confirm: [...changeOptions, 'node', 'role'],
   standby: changeOptions,
   online: changeOptions,
   maintenance: [...changeOptions, 'node', 'resource'],
@@ -63,6 +74,7 @@ export interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record
   readonly state: string
   readonly node?: string
   readonly resource?: string
+  readonly role?: string
   readonly promoted?: boolean
   readonly lifetime?: string
   readonly transient?: boolean
@@ -139,6 +151,12 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
       return cibChange({ ...edit, action, resource: name, values: values() })
     case 'cleanup':
       return cleanup(options.cleanup === true ? undefined : name, node)
+    case 'confirm': {
+      const role = options.role?.toLowerCase()
+      if (role !== 'stopped' && role !== 'unpromoted')
+        throw new Misuse(`expected the role stopped or unpromoted, found ${options.role}`)
+      return confirmRole(name, String(node), role)
+    }
     case 'standby':
     case 'online':
       return standby(name, action === 'standby')

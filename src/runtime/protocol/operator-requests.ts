@@ -12,6 +12,11 @@ const action: Field<EditAction> = {
   accepts: (given): given is EditAction => editActions.includes(given as EditAction),
 }
 
+const role: Field<'stopped' | 'unpromoted'> = {
+  expected: 'stopped or unpromoted',
+  accepts: (given): given is 'stopped' | 'unpromoted' => given === 'stopped' || given === 'unpromoted',
+}
+
 const maxValues = 100
 const values: Field<Readonly<Record<string, string | null>>> = {
   expected: `an object of 1 to ${maxValues} names, each with ${value.expected}, or null`,
@@ -55,6 +60,8 @@ export const operatorVerbs = {
   },
   /** Records a failure of a primitive on a node, as if a monitor had found it. */
   'resources-fail': { resource: printableName, node: text('a node name or id', /^[^\p{C}]{1,255}$/u) },
+  /** Declares that a resource has at most this role on a node, so that the gate no longer counts it in a higher one. */
+  'resources-confirm-role': { resource: printableName, node: printableName, role, dryRun: optional(flag) },
   /** Answers when the cluster has reacted to all earlier requests, and is idle. */
   'resources-wait': { timeout },
   /** Answers when the resource is active again. The restart continues if the client disconnects. */

@@ -1,7 +1,12 @@
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { inheritedProbe, inheritedRecordAfter, inheritedRecordBefore } from '../../../gen/cluster/agent-calls.ts'
-import { type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
+import {
+  foundActive,
+  inheritedProbe,
+  inheritedRecordAfter,
+  inheritedRecordBefore,
+} from '../../../gen/cluster/agent-calls.ts'
+import { type Instance, type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
 import { activeRecordFile } from './active-record.ts'
@@ -19,6 +24,10 @@ export interface Inheritance {
   readonly probeOf: (job: Job) => Operation | undefined
   /** Called before each agent call, and again with its result. */
   readonly note: (job: Job, operation: Operation, result?: ActionResult) => void
+  /** The recorded instances that were active since the machine has booted. Without boot ids, that may be any. */
+  readonly activeSinceBoot: () => readonly Instance[]
+  /** An operator has confirmed that the instance is stopped. */
+  readonly forget: (instance: Instance) => void
   readonly close: () => void
 }
 
@@ -105,12 +114,31 @@ export function inheritanceOf(
         meta: kept,
         boot,
       })
-    } else if (change === 'Keep' || !entries.delete(resource)) return
+    } else if (
+      entry &&
+      entry.boot !== boot &&
+      result &&
+      job.task === 'monitor' &&
+      foundActive(result.status, result.code)
+    )
+      entries.set(resource, { ...entry, boot })
+    else if (change === 'Keep' || !entries.delete(resource)) return
+    saveSoon()
+  }
+
+  function saveSoon(): void {
     cancel ??= system.clock.after(Math.max(coalescingMs, entries.size), save)
   }
 
   return {
     note,
+    activeSinceBoot: () =>
+      [...entries.values()]
+        .filter(one => !boot || !one.boot || one.boot === boot)
+        .map(({ probe: { name, number } }) => rec({ name, number })),
+    forget: instance => {
+      if (entries.delete(instanceOf(instance))) saveSoon()
+    },
     close: () => {
       save()
       cancel?.()

@@ -2,7 +2,7 @@ import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { LeaseExpired } from '../../../gen/cluster/leases.ts'
 import type { Cluster, Obey } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
-import { rec } from '../../core/value.ts'
+import { rec, setOf } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
 import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
@@ -37,6 +37,7 @@ import { operatorRequests } from './operator/service.ts'
 import { dispatching } from './remote/dispatch.ts'
 import { type ClusterRequest, createRequests, type Requests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
+import { roleConfirmations } from './role-confirmations.ts'
 import { safeguards } from './safeguards.ts'
 import { sbdNodes } from './sbd-nodes.ts'
 import { siteRequests } from './site-requests.ts'
@@ -104,6 +105,8 @@ export function createResources(options: ResourcesOptions): Resources {
     const { files, bootId } = context.system
     if (!recordBoot(files, options.folder, bootId())) context.sendSignal(rec({ kind: 'ResetUnproven' }))
     record.announce()
+    const instances = setOf(record.activeSinceBoot())
+    if (instances.size > 0) context.sendSignal(rec({ kind: 'ActiveSinceBoot', instances }))
   }
   const inherited = { ...record, announce }
   const running = jobs(context, inherited)
@@ -112,7 +115,11 @@ export function createResources(options: ResourcesOptions): Resources {
   const operator = operatorRequests(options, context, requests)
   const attributes = attributeRequests(options, context)
   const actions = actionCounts(context)
-  const guards = safeguards(context)
+  const confirmations = roleConfirmations(
+    { self: node.self, controller, order: requests.order, forget: record.forget },
+    context,
+  )
+  const guards = safeguards(context, () => controller().ringProtocol)
   const sbd = sbdNodes(options.folder, context, {
     setOwn: attributes.setOwn,
     members: () => machineState(node, state(), 'Attributes')?.holders ?? [],
@@ -147,6 +154,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...agentRequests(executor),
     ...attributes.requests,
     ...manual.requests,
+    ...confirmations.requests,
     ...operator.requests,
     'resources-actions': () => ({ actions: actions.list() }) as unknown as Json,
   }
@@ -167,6 +175,7 @@ export function createResources(options: ResourcesOptions): Resources {
       manual,
       actions,
       guards,
+      confirmations,
       timeZoneLog(controller, log),
       versionLog(context),
       introductionLog(node, state, log),

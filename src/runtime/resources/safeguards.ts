@@ -1,8 +1,12 @@
 import { match } from 'ts-pattern'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import type { ActivationRefused, Refusal } from '../../../gen/cluster/gate.ts'
+import type { ActivationRefused, Refusal, TicketHeldBack } from '../../../gen/cluster/gate.ts'
 import type { Cluster, PlansDiffer } from '../../../gen/cluster/messages.ts'
+import type { Job } from '../../../gen/cluster/outcomes.ts'
+import { rolesProtocol } from '../../../gen/cluster/versions.ts'
+import { taskPromote, taskStart } from '../../../gen/policy/ocf.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
+import { shellWord } from '../../core/shell.ts'
 import { counter, printMetrics } from '../control/metrics.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { printable } from './agents/results.ts'
@@ -14,12 +18,21 @@ import { abridgedList } from './remote/dispatch.ts'
 const maxNotes = 10
 
 /** Logs and counts what the controller's checks of its own plans have found: refusals of the gate, and differing digests. */
-export function safeguards({ cluster, log }: ResourceContext): Listener & { readonly metrics: () => string } {
+export function safeguards(
+  { cluster, log }: ResourceContext,
+  protocol: () => number,
+): Listener & { readonly metrics: () => string } {
   let [refusals, mismatches] = [0, 0]
   const handlers: Readonly<Record<string, (signal: Named) => void>> = {
     ActivationRefused: signal => {
       refusals++
-      log('gate', `the gate ${refusalText(cluster(), signal as ActivationRefused)}`, 'error')
+      log('gate', `the gate ${refusalText(cluster(), signal as ActivationRefused, protocol())}`, 'error')
+    },
+    TicketHeldBack: signal => {
+      const { ticket, resource, nodes } = signal as TicketHeldBack
+      const names = nodes.items.map(id => nameIn(cluster(), id))
+      const finding = `the gate holds back the ticket ${ticket}: ${resource} may still be active on ${abridgedList(names)}`
+      log('gate', printable(finding + adviceText(resource, names, 'stopped')), 'error')
     },
     PlansDiffer: signal => {
       mismatches++
@@ -41,9 +54,9 @@ export function safeguards({ cluster, log }: ResourceContext): Listener & { read
 }
 
 /** The same findings for the status, as long as they concern the current transition. */
-export function safeguardNotes({ refusals, dissenter, replica: { cluster } }: ControllerState): string[] {
+export function safeguardNotes({ refusals, dissenter, ringProtocol, replica: { cluster } }: ControllerState): string[] {
   return [
-    ...refusals.items.slice(0, maxNotes).map(one => `The gate ${refusalText(cluster, one)}`),
+    ...refusals.items.slice(0, maxNotes).map(one => `The gate ${refusalText(cluster, one, ringProtocol)}`),
     ...(refusals.size > maxNotes ? [`The gate has refused ${refusals.size - maxNotes} more actions`] : []),
     ...(dissenter === null ? [] : [mismatchText(cluster, dissenter)]),
   ]
@@ -52,10 +65,29 @@ export function safeguardNotes({ refusals, dissenter, replica: { cluster } }: Co
 function refusalText(
   cluster: Cluster,
   { node, job, refusal }: Pick<ActivationRefused, 'node' | 'job' | 'refusal'>,
+  protocol: number,
 ): string {
+  const advice = protocol >= rolesProtocol ? adviceFor(cluster, node, job, refusal) : ''
   return printable(
-    `has refused ${job.task} of ${instanceOf(job)} on ${nameIn(cluster, node)}: ${reasonText(cluster, refusal)}`,
+    `has refused ${job.task} of ${instanceOf(job)} on ${nameIn(cluster, node)}: ${reasonText(cluster, refusal)}${advice}`,
   )
+}
+
+/** Names the confirmation that would end a refusal. */
+function adviceFor(cluster: Cluster, node: NodeId, job: Job, refusal: Refusal): string {
+  if (refusal.kind === 'OppositeMayBeActive') return adviceText(refusal.resource, [], 'stopped')
+  if (refusal.kind === 'WrongRole' && job.task === taskStart)
+    return adviceText(instanceOf(job), [nameIn(cluster, node)], 'unpromoted')
+  if (refusal.kind !== 'MayBeActiveOn') return ''
+  const names = refusal.nodes.items.map(id => nameIn(cluster, id))
+  return job.task === taskPromote
+    ? adviceText(job.name, names, 'unpromoted')
+    : adviceText(instanceOf(job), names, 'stopped')
+}
+
+function adviceText(resource: string, nodes: readonly string[], role: string): string {
+  const node = nodes.length === 1 ? shellWord(nodes[0] as string) : 'NODE'
+  return `. Repair it and clean it up, or make sure that it is ${role} and run: muster resource confirm ${shellWord(resource)} ${node} ${role}`
 }
 
 function reasonText(cluster: Cluster, refusal: Refusal): string {

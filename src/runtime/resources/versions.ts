@@ -6,7 +6,7 @@ import type { ResourceContext } from './context.ts'
 import { machineState } from './machines.ts'
 
 /** The release whose protocol is `oldestProtocol`. */
-const previousRelease = '0.4.2'
+const oldestRelease = '0.4.2'
 
 /** One sentence for each member whose controller cannot work with this one. */
 export function versionNotes(node: Node, state: NodeState): string[] {
@@ -36,6 +36,6 @@ function incompatibility(name: string, version: number | null): string {
   return (
     `${name} runs an incompatible release (controller protocol ${version ?? '1 or 2'}; this node has ${protocolVersion}). ` +
     'Nothing is started, stopped or fenced while both are members' +
-    (isRemediable ? `. Stop it, or upgrade it to ${previousRelease} first` : '')
+    (isRemediable ? `. Stop it, or upgrade it to ${oldestRelease} first` : '')
   )
 }

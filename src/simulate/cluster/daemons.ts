@@ -189,6 +189,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
         Controller: {
           initial: withSeededKey(conf === site.conf ? first : compiled(conf), keys),
           comparesPlans: true,
+          carriesRoles: true,
           takesProposals: world.setup.proposals === true,
           ...(!world.setup.booth && { window: 3 }),
         },

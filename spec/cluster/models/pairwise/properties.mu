@@ -107,7 +107,7 @@ model Pairwise {
       unfences: true,
       topology: Topology(levels: [], devices: [working])
     },
-    Controller { initial: clusterWith(Features(failing: "none"), false) },
+    Controller { initial: clusterWith(Features(failing: "none"), false), carriesRoles: true },
     DirectedHost { features: Features(failing: "none") }
   }
   nodes room: 1 of DirectedRoom { Director { features: Features(failing: "none") } }

@@ -17,6 +17,7 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
+use cluster/gate/roles: ActiveSinceBoot
 use cluster/messages: AgentExited, ClockRead, CompareParameters, FencingNeeded, Finished, Inherited, ParametersCompared,
   Planned, ReadClock, Reconfigured, RunAgent, SubmitRequest, Synchronized
 use cluster/outcomes: AgentResult, Instance, Job, isProbe
@@ -326,6 +327,7 @@ machine DirectedHost {
   on MayBoot {
     if active != {} {
       emit Inherited(probes: { probe with { name: name }: false for name in keys(active) }, sameBoot: true)
+      emit ActiveSinceBoot(instances: { Instance(name: name, number: None) for name in keys(active) })
     }
     emit JoinRing
   }

@@ -1,0 +1,136 @@
+/// Keeps the highest role that each instance may have (see `cluster/gate/roles`), and exchanges it on a new ring.
+///
+/// On a ring before `rolesProtocol`, nothing depends on the records. A member still keeps its own, for the first ring that does.
+
+use policy/state: promoted, started
+use cluster/cleanup: instanceOf
+use cluster/gate: TicketHeldBack
+use cluster/gate/confirmation: ConfirmationDecided, applyConfirmation, instancesLoweredBy, objectionTo
+use cluster/gate/limits: isFencingEnabled
+use cluster/gate/memory: Slot
+use cluster/gate/role-reports: RoleReport, rolesOfAbsent, rolesOfMember
+use cluster/gate/roles: ActiveSinceBoot, RoleTable, afterBeginning, afterDelivery, afterHistory, expectingArrival,
+  instanceIn, leftActive, recordOf, recordedHolders, setRecord
+use cluster/messages: Announce, RoleConfirmation, ringNodesOf
+use cluster/outcomes: AgentResult, Job, cancelsMonitors, historyOf, outcome
+use cluster/peers: isOnline
+use cluster/ticket-loss: dependencies, dependents
+use cluster/versions: rolesProtocol
+
+part of Controller {
+  state {
+    /// Fence devices end with their daemon, and have no records.
+    roles: RoleTable = {}
+    /// The `RolesKnown` messages on a new ring, until `buildStatus`.
+    roleReports: map<Node, RoleReport> = {}
+    /// `ResetUnproven` has come, and the other members may know of roles on this node that its state folder lacks.
+    mayHaveForgotten: bool = false
+  }
+
+  on ActiveSinceBoot(instances) {
+    when instances != {} else "nothing was left active"
+    roles[self] := { i: leftActive for i in instances }
+  }
+
+  /// `target` is as in `refusalOf`.
+  routine raiseRole(node: Node, job: Job, target: Node) {
+    when cancelsMonitors(job) and job.class != "stonith" else "the operation changes no role"
+    let i = instanceIn(job)
+    let mayArrive = Slot(node: node, number: job.number) in get(memory.unverified, job.name) ?? {}
+    setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))
+    if target != node { setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i))) }
+  }
+
+  routine updateRole(node: Node, job: Job, ending: AgentResult) {
+    let h = replica.cluster.hosts[node]
+    when isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith" else "the result changes no role"
+    let result = outcome(job, ending.status, ending.code, ending.at, false)
+    let before = recordOf(roles, node, instanceIn(job))
+    setRecord(
+      roles,
+      node,
+      instanceIn(job),
+      afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib)
+    )
+  }
+
+  /// Brings the records of these nodes up to date with their histories in the replica.
+  routine reconcileRoles(nodes: set<Node>) {
+    let cib = replica.cluster.cib
+    for n, h in replica.cluster.hosts & nodes {
+      for history in hostHistory(h).histories {
+        if history.class != "stonith" {
+          let i = instanceOf(history)
+          setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))
+        }
+      }
+    }
+  }
+
+  routine reportRoles() {
+    when config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)
+      else "there is nothing to report"
+    emit Announce(msg: RolesKnown(ring, report: RoleReport(roles: roles, mayHaveForgotten: mayHaveForgotten)))
+  }
+
+  routine mergeRoles() {
+    if ringProtocol >= rolesProtocol {
+      let merged =
+        { n: rolesOfMember(roleReports, n, doubted) for n in members }
+          + {
+            n: rolesOfAbsent(roleReports, n, { sender: r.absences[n] for sender, r in reports where n in r.absences })
+            for n in keys(replica.cluster.hosts) - members
+          }
+      roles := { n: records for n, records in merged where records != {} }
+    } else {
+      roles := roles & { self }
+    }
+    if ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh {
+      mayHaveForgotten := false
+    }
+    roleReports := {}
+    reconcileRoles(keys(replica.cluster.hosts))
+  }
+
+  routine confirmRole(confirmation: RoleConfirmation, origin: Node) {
+    when ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts else "the gate has no such record"
+    let objection = objectionTo(confirmation, roles, replica.cluster)
+    let instances = if objection == None then instancesLoweredBy(confirmation, roles, replica.cluster) else {}
+    emit ConfirmationDecided(confirmation, instances: instances, objection: objection, origin: origin)
+    when instances != {} else "no role is lowered"
+    applyConfirmation(roles, confirmation, replica.cluster)
+    abortTransition("the gate may admit what it has refused")
+  }
+
+  /// The records that count. Without fencing, a node that is offline is taken to run nothing.
+  fn bindingRoles(): RoleTable =
+    if ringProtocol < rolesProtocol then {}
+    else if isFencingEnabled(replica.cluster.cib) then roles
+    else roles & { n for n, h in replica.cluster.hosts where isOnline(replica.cluster.cib.nodes[h]) }
+
+  /// Those of the nodes on which a configured resource may be active.
+  fn holdersAmong(nodes: set<Node>): set<Node> =
+    if keys(roles) meets nodes
+      then recordedHolders(bindingRoles() & nodes, { r.name for r in replica.cluster.cib.resources }, started)
+    else {}
+
+  /// The resources that may still have a role which needs this ticket, with the nodes of each.
+  fn ticketHolders(ticket: text): map<text, set<Node>> {
+    var all: map<text, set<Node>> = {}
+    let table = bindingRoles()
+    for t in [one for one in dependencies(replica.cluster.cib) where one.ticket == ticket] {
+      for name in dependents(replica.cluster.cib, t) {
+        let nodes = recordedHolders(table, { name }, if t.role == promoted then promoted else started)
+        if nodes != {} { all[name] := nodes }
+      }
+    }
+    return all
+  }
+
+  /// Whether the records confirm the scheduler's view that nothing runs with this ticket.
+  routine confirmsVacancy(ticket: text): bool {
+    let holders = ticketHolders(ticket)
+    for name, nodes in holders { emit TicketHeldBack(ticket, resource: name, nodes: nodes) }
+    return holders == {}
+  }
+}
