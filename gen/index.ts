@@ -37,6 +37,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Fabric: () => import('./cluster/models/fencer.ts').then(one => one.Fabric),
   Announcer: () => import('./cluster/models/fragmentation.ts').then(one => one.Announcer),
   SmallDisk: () => import('./cluster/models/full-disk.ts').then(one => one.SmallDisk),
+  RoleWitness: () => import('./cluster/models/gate-roles.ts').then(one => one.RoleWitness),
   GateExaminer: () => import('./cluster/models/gate-rules.ts').then(one => one.GateExaminer),
   Refusals: () => import('./cluster/models/gate.ts').then(one => one.Refusals),
   Misleader: () => import('./cluster/models/gate.ts').then(one => one.Misleader),

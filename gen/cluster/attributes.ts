@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'cad9cc55f696cb48613744cd441589e70ddcdc4f1456b80439d6fb87f6db9cb1',
+  hash: '79e92683c0073cebacd3ec534b570e78ffbe1dde91cb9842d95f39249fc74096',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -16,8 +16,10 @@ import {
   has,
   indices,
   keepKeys,
+  keepPairs,
   keysOf,
   mapValues,
+  meets,
   merge,
   only,
   pairs,
@@ -62,6 +64,7 @@ import {
   afterCleanup,
   covers,
   inactiveAndManagedAgain,
+  instanceOf,
   ownProbesDue,
   replacedAgents,
   resourcesOf,
@@ -90,19 +93,47 @@ import {
   type ActivationRefused,
   ActivationRefusedShape,
   type GateView,
+  type Refusal,
+  type TicketHeldBack,
+  TicketHeldBackShape,
   isActivation,
   refusalOf,
+  stopDueBeforeUnfencing,
 } from '../cluster/gate.ts'
-import { recoverableRole } from '../cluster/gate/limits.ts'
+import {
+  type ConfirmationDecided,
+  ConfirmationDecidedShape,
+  applyConfirmation,
+  instancesLoweredBy,
+  objectionTo,
+} from '../cluster/gate/confirmation.ts'
+import { isFencingEnabled, recoverableRole } from '../cluster/gate/limits.ts'
 import {
   type GateMemory,
   GateMemoryShape,
+  type Slot,
   emptyMemory,
   rememberDoubts,
   rememberOperation,
   rememberTransition,
 } from '../cluster/gate/memory.ts'
-import { isMonitorEntry, mayRun } from '../cluster/history-entries.ts'
+import { type RoleReport, RoleReportShape, rolesOfAbsent, rolesOfMember } from '../cluster/gate/role-reports.ts'
+import {
+  type ActiveSinceBoot,
+  ActiveSinceBootShape,
+  type RoleRecord,
+  RoleRecordShape,
+  afterBeginning,
+  afterDelivery,
+  afterHistory,
+  expectingArrival,
+  instanceIn,
+  leftActive,
+  recordOf,
+  recordedHolders,
+  setRecord,
+} from '../cluster/gate/roles.ts'
+import { isMonitorEntry, lastAction, mayRun } from '../cluster/history-entries.ts'
 import {
   type AllKnowSatellites,
   AllKnowSatellitesShape,
@@ -183,6 +214,7 @@ import {
   ReplicaShape,
   type Report,
   ReportShape,
+  type RoleConfirmation,
   type Serving,
   ServingShape,
   type ShutdownEscalated,
@@ -212,6 +244,7 @@ import {
   hasUnfenced,
   isReprobe,
   migratable,
+  repeatsFailedProbe,
   routesOf,
   withMigrationRoute,
 } from '../cluster/migration.ts'
@@ -226,6 +259,8 @@ import {
 } from '../cluster/nodelist.ts'
 import {
   type Ending,
+  type Instance,
+  InstanceShape,
   type Job,
   JobShape,
   type Own,
@@ -234,11 +269,13 @@ import {
   cancelsMonitors,
   emptyHistory,
   failed,
+  historyOf,
   isConfigured,
   isNewFailure,
   jobFor,
   mustRecord,
   nodeHistoryOf,
+  outcome,
   outcomesOf,
   sameResource,
   withAgentResult,
@@ -313,15 +350,24 @@ import {
   withPredecessors,
   withSuccessors,
 } from '../cluster/steps.ts'
-import { isVacated, mayHave, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
+import {
+  dependencies,
+  dependents,
+  isVacated,
+  mayHave,
+  mayRunWithoutTicket,
+  underDeadman,
+  withoutTicket,
+} from '../cluster/ticket-loss.ts'
 import {
   deadManProtocol,
   gateProtocol,
   identityProtocol,
   protocolVersion,
+  rolesProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
-import type { Cib, History, Outcome } from '../policy/cib.ts'
+import type { Cib, History, Outcome, Ticket } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import {
   statusPending,
@@ -332,7 +378,7 @@ import {
   taskPromote,
   taskStart,
 } from '../policy/ocf.ts'
-import { stopped } from '../policy/state.ts'
+import { promoted, started, stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import {
@@ -368,6 +414,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `results`: records the results of operations and fencing.
  * - `replanning`: plans again when `cluster/planner` says so.
  * - `activation`: passes each start, promotion and migration through `cluster/gate`.
+ * - `roles`: remembers for the gate the highest role that each instance may have.
  * - `plan-digests`: verifies that all members have the same plan.
  * - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
  * - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
@@ -409,7 +456,7 @@ const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = parti
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:72)
+ * (spec/cluster/controller.mu:73)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -476,7 +523,13 @@ const ReadClock$ = maker<ReadClock>('kind')
 const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 const ActivationRefused$ = maker<ActivationRefused>('kind', 'node', 'job', 'refusal')
 const RefusedAction$ = maker<RefusedAction>('node', 'job', 'refusal')
+const ActiveWhileIsolated$ = maker<Refusal>('kind')
 const NeverQuorate$ = maker<CibWord>('kind', 'ring')
+const Slot$ = maker<Slot>('node', 'number')
+const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
+const RolesKnown$ = maker<CibWord>('kind', 'ring', 'report')
+const ConfirmationDecided$ = maker<ConfirmationDecided>('kind', 'confirmation', 'instances', 'objection', 'origin')
+const TicketHeldBack$ = maker<TicketHeldBack>('kind', 'ticket', 'resource', 'nodes')
 const DigestedStep$ = maker<DigestedStep>('command', 'after')
 const PlanDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
@@ -493,7 +546,7 @@ const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 const ForgiveFailures$ = maker<Directive>('kind', 'name')
 const ForgetHistory$ = maker<Directive>('kind', 'name')
-const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory')
+const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory', 'roles')
 const PlanInput$ = maker<PlanInput>(
   'cluster',
   'protocol',
@@ -539,6 +592,11 @@ export interface ControllerConfig {
   readonly window: number
   /** Whether members compare digests of their plans. Daemons do. Most models compare the replicas themselves. */
   readonly comparesPlans: boolean
+  /**
+   * Whether members carry their records of roles across rings. Daemons do. A model can leave this message out if its histories show
+   * every role, because the records are then rebuilt from those.
+   */
+  readonly carriesRoles: boolean
   /** Whether `Proposal` has an effect. Only the checks of the gate set this. */
   readonly takesProposals: boolean
 }
@@ -665,6 +723,12 @@ export interface ControllerState {
   readonly memory: GateMemory
   /** The steps of the current transition that the gate has refused. */
   readonly refusals: List<RefusedAction>
+  /** Fence devices end with their daemon, and have no records. */
+  readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>
+  /** The `RolesKnown` messages on a new ring, until `buildStatus`. */
+  readonly roleReports: SortedMap<NodeId, RoleReport>
+  /** `ResetUnproven` has come, and the other members may know of roles on this node that its state folder lacks. */
+  readonly mayHaveForgotten: boolean
   /** For each other member, the digests that it has yet to send, oldest first. */
   readonly expectedDigests: SortedMap<NodeId, List<string>>
   /** The first member whose digest differed. */
@@ -747,6 +811,9 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     neverQuorate: emptySet<NodeId>(),
     memory: emptyMemory,
     refusals: List.of<RefusedAction>(),
+    roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
+    roleReports: emptyMap<NodeId, RoleReport>(),
+    mayHaveForgotten: false,
     expectedDigests: emptyMap<NodeId, List<string>>(),
     dissenter: null,
     armed: emptySet(),
@@ -808,6 +875,9 @@ function copy(state: ControllerState): Open<ControllerState> {
     neverQuorate: state.neverQuorate,
     memory: state.memory,
     refusals: state.refusals,
+    roles: state.roles,
+    roleReports: state.roleReports,
+    mayHaveForgotten: state.mayHaveForgotten,
     expectedDigests: state.expectedDigests,
     dissenter: state.dissenter,
     armed: state.armed,
@@ -957,6 +1027,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
           'Brings',
           'CarriedOver',
           'NeverQuorate',
+          'RolesKnown',
           'InDoubt',
           'HasQuorum',
           'Ran',
@@ -1015,28 +1086,29 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('nextReading', () => x => onNextReading(x))
     .with('ClockRead', () => (x, { body }) => onClockRead(x, body as ClockRead))
     .with('promotionPause', () => x => onPromotionPause(x))
+    .with('ActiveSinceBoot', () => (x, { body }) => onActiveSinceBoot(x, body as ActiveSinceBoot))
     .with('ringRenewal', () => x => onRingRenewal(x))
     .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:205 */
+/** spec/cluster/controller.mu:209 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:206 */
+/** spec/cluster/controller.mu:210 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(226, probes)
-  state.survived = x.wrote(227, sameBoot)
+  state.inherited = x.wrote(254, probes)
+  state.survived = x.wrote(255, sameBoot)
 }
 
-/** spec/cluster/controller.mu:210 */
+/** spec/cluster/controller.mu:214 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(228, alter(state.replica, { cluster }))
+  state.replica = x.wrote(256, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1046,26 +1118,26 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(229, emptySet<NodeId>())
+  state.members = x.wrote(257, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:30 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(230, installed)
-  state.members = x.wrote(231, all)
+  state.ring = x.wrote(258, installed)
+  state.members = x.wrote(259, all)
 }
 
 /**
  * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
  * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
- * (spec/cluster/controller/status-exchange.mu:47)
+ * (spec/cluster/controller/status-exchange.mu:49)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    232,
+    260,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1073,66 +1145,67 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(233, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(261, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:53 */
+/** spec/cluster/controller/status-exchange.mu:55 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(234, !established)) {
-    state.seen = x.wrote(235, emptyMap<NodeId, number>())
+  if (x.asked(262, !established)) {
+    state.seen = x.wrote(263, emptyMap<NodeId, number>())
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:57 */
+/** spec/cluster/controller/status-exchange.mu:59 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(236, true)
+  state.resetUnproven = x.wrote(264, true)
+  state.mayHaveForgotten = x.wrote(265, true)
 }
 
-/** spec/cluster/controller/status-exchange.mu:59 */
+/** spec/cluster/controller/status-exchange.mu:64 */
 function onAllKnowSatellites(x: ControllerWork): void {
   sendStatusReport(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:137 */
+/** spec/cluster/controller/status-exchange.mu:144 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(237, now !== state.quorate)) return x.refuse(237) // the value is unchanged
-  state.quorate = x.wrote(238, now)
-  if (x.asked(239, has(keysOf(state.reports), self))) {
+  if (!x.asked(266, now !== state.quorate)) return x.refuse(266) // the value is unchanged
+  state.quorate = x.wrote(267, now)
+  if (x.asked(268, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:203 */
+/** spec/cluster/controller/status-exchange.mu:211 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    240,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:204:18'),
-  )) return x.refuse(240)
+    269,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:212:18'),
+  )) return x.refuse(269)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:215)
+ * (spec/cluster/controller.mu:219)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(241, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(242, put(state.reports, from2, report))
-        if (x.asked(243, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(270, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(271, put(state.reports, from2, report))
+        if (x.asked(272, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(244, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(273, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1140,45 +1213,52 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(245, same(theirs2, state.ring))) {
-        state.carried = x.wrote(246, put(state.carried, from2, carryover))
+      if (x.asked(274, same(theirs2, state.ring))) {
+        state.carried = x.wrote(275, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(247, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(248, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(276, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(277, union(state.neverQuorate, setOf<NodeId>([from2])))
+        break matched
+      }
+    }
+    if (msg.kind === 'RolesKnown') {
+      const { ring: theirs4, report: report2 } = msg
+      if (x.asked(278, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(279, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
-      const { ring: theirs4, resources } = msg
-      if (x.asked(249, same(theirs4, state.ring))) {
-        state.doubts = x.wrote(250, union(state.doubts, resources))
+      const { ring: theirs5, resources } = msg
+      if (x.asked(280, same(theirs5, state.ring))) {
+        state.doubts = x.wrote(281, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(251, has(keysOf(state.reports), from2))) {
+      if (x.asked(282, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          252,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '225:53'), { quorate: now })),
+          283,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '230:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(253, has(keysOf(state.reports), from2))) {
+      if (x.asked(284, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          254,
+          285,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '226:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '227:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '231:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '232:9').own, job, ending),
             }),
           ),
         )
@@ -1187,18 +1267,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(255, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(286, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          256,
+          287,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '232:9'), {
+            alter(valueAt(state.reports, from2, '237:9'), {
               absences: put(
-                valueAt(state.reports, from2, '232:9').absences,
+                valueAt(state.reports, from2, '237:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '232:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '237:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1206,23 +1286,35 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(257, from2 === self)) {
-          state.fenced = x.wrote(258, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(288, has(state.roleReports, from2) && node !== from2)) {
+          state.roleReports = x.wrote(
+            289,
+            put(
+              state.roleReports,
+              from2,
+              alter(valueAt(state.roleReports, from2, '239:11'), {
+                roles: dropKeys(valueAt(state.roleReports, from2, '239:38').roles, setOf<NodeId>([node])),
+              }),
+            ),
+          )
+        }
+        if (x.asked(290, from2 === self)) {
+          state.fenced = x.wrote(291, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
-      const { ring: theirs5, node: node2 } = msg
-      if (x.asked(259, same(theirs5, state.ring))) {
+      const { ring: theirs6, node: node2 } = msg
+      if (x.asked(292, same(theirs6, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
-      const { ring: theirs6, fencer } = msg
-      if (x.asked(260, same(theirs6, state.ring))) {
-        if (x.asked(261, fencer === self)) {
+      const { ring: theirs7, fencer } = msg
+      if (x.asked(293, same(theirs7, state.ring))) {
+        if (x.asked(294, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1230,7 +1322,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(262, has(keysOf(state.reports), from2))) {
+      if (x.asked(295, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1249,7 +1341,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:246)
+ * (spec/cluster/controller.mu:254)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1261,29 +1353,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(263, done2)) {
+      if (x.asked(296, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(264, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(265, true)
+      if (x.asked(297, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(298, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(266, done3)) {
+      if (x.asked(299, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(267, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(268, true)
+      if (x.asked(300, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(301, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1295,10 +1387,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(269, has(keysOf(state.reports), from2))) {
+      if (x.asked(302, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          270,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '261:9'), { quorate: now })),
+          303,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '269:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1306,15 +1398,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(271, same(theirs, state.ring))) {
+      if (x.asked(304, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(272, same(theirs2, state.ring))) {
-        if (x.asked(273, fencer === self)) {
+      if (x.asked(305, same(theirs2, state.ring))) {
+        if (x.asked(306, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1322,7 +1414,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(274, has(keysOf(state.reports), from2))) {
+      if (x.asked(307, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1330,14 +1422,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        275,
+        308,
         size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2) || isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(276, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(309, emptyMap<string, SortedSet<NodeId>>())
       }
       state.replica = x.wrote(
-        277,
+        310,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1346,7 +1438,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(278, same(theirs3, state.ring))) {
+      if (x.asked(311, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
@@ -1357,7 +1449,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs4, digest } = msg
-      if (x.asked(279, same(theirs4, state.ring))) {
+      if (x.asked(312, same(theirs4, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1370,8 +1462,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(280, false)
-      state.fresh = x.wrote(281, false)
+      state.waits = x.wrote(313, false)
+      state.fresh = x.wrote(314, false)
       break matched
     }
     {
@@ -1384,67 +1476,67 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:105)
+ * (spec/cluster/controller/results.mu:112)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    282,
+    315,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(282)
-  state.own = x.wrote(283, afterResult(x, state.own, job, ending))
+  )) return x.refuse(315)
+  state.own = x.wrote(316, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:121)
+ * (spec/cluster/controller/results.mu:128)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(284, done2 && action !== 'on')) {
-    state.fenced = x.wrote(285, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(317, done2 && action !== 'on')) {
+    state.fenced = x.wrote(318, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(286, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(319, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(287, has(state.rebooting, node) && has(state.members, node))) return x.refuse(287)
+  if (!x.asked(320, has(state.rebooting, node) && has(state.members, node))) return x.refuse(320)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(288, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(321, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(289, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(322, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:307)
+ * (spec/cluster/controller.mu:315)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(290, size(state.members) !== 0 && self === min(state.members, '308:36'))) return x.refuse(290)
+  if (!x.asked(323, size(state.members) !== 0 && self === min(state.members, '316:36'))) return x.refuse(323)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:311 */
+/** spec/cluster/controller.mu:319 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1464,7 +1556,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(291, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(324, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1475,21 +1567,26 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(292, !has(online(x), node2))) {
+      if (x.asked(325, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
+    if (order.kind === 'ConfirmRole') {
+      const { confirmation } = order
+      confirmRole(x, confirmation, from2)
+      break matched
+    }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(293, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(326, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(294, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(327, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1509,47 +1606,47 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(295, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(328, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:84 */
+/** spec/cluster/controller/requests.mu:85 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(296, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(329, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    297,
+    330,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(298, state.phase === 'Acting')) {
+  if (x.asked(331, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:90 */
+/** spec/cluster/controller/requests.mu:91 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(299, !same(written, state.attributes))) return x.refuse(299) // nothing has changed
+  if (!x.asked(332, !same(written, state.attributes))) return x.refuse(332) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(300, written)
+  state.attributes = x.wrote(333, written)
   // the first transition on this ring will use them
-  if (!x.asked(301, state.phase === 'Acting')) return x.refuse(301)
+  if (!x.asked(334, state.phase === 'Acting')) return x.refuse(334)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(302, completing)
+  state.restarting = x.wrote(335, completing)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:104 */
+/** spec/cluster/controller/requests.mu:105 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   awaitTime(x, cluster.cib)
   reconfigure(x, cluster, changed)
@@ -1564,7 +1661,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    303,
+    336,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1578,6 +1675,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
       }),
     }),
   )
+  reconcileRoles(x, setOf<NodeId>([node]))
   finish(
     x,
     setOf<number>(
@@ -1585,34 +1683,34 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(304, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(337, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(305, true)
+  state.held = x.wrote(338, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
 /**
  * The transition stops waiting for the lost satellite's operations in flight (`index.flying`).
- * (spec/cluster/controller/satellites.mu:59)
+ * (spec/cluster/controller/satellites.mu:60)
  */
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(306, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(306)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:61:13')
-  if (x.asked(307, state.ringProtocol >= gateProtocol)) {
+  if (!x.asked(339, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(339)
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:62:13')
+  if (x.asked(340, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    308,
+    341,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:66:44')),
-            'spec/cluster/controller/satellites.mu:66:5',
+            asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:67:44')),
+            'spec/cluster/controller/satellites.mu:67:5',
           ),
         }),
       }),
@@ -1620,12 +1718,12 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      309,
+      342,
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:68:23'),
-          'spec/cluster/controller/satellites.mu:68:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:69:23'),
+          'spec/cluster/controller/satellites.mu:69:17',
         ),
       ) ===
         h,
@@ -1633,33 +1731,33 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(310, true)
+  state.held = x.wrote(343, true)
   abortTransition(x, 'a satellite was lost')
 }
 
 /**
  * Stores on disk that these satellites may start resources on this ring, which invalidates any older belief that they are clean.
- * (spec/cluster/controller/satellites.mu:75)
+ * (spec/cluster/controller/satellites.mu:76)
  */
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    311,
+    344,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    312,
+    345,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
 
-/** spec/cluster/controller/satellites.mu:80 */
+/** spec/cluster/controller/satellites.mu:81 */
 function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
   recordResult(x, node, job, ending)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/satellites.mu:85 */
+/** spec/cluster/controller/satellites.mu:86 */
 function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
   beginShutdown(x, node)
   afterEvent(x)
@@ -1667,24 +1765,24 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 
 /**
  * Resumes transitions. `without` lists the satellites that are still in their grace period, and actions that depend on them wait.
- * (spec/cluster/controller/satellites.mu:91)
+ * (spec/cluster/controller/satellites.mu:92)
  */
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(313, state.held || !same(without2, state.unheard))) return x.refuse(313)
-  if (x.asked(314, !same(without2, state.unheard))) {
+  if (!x.asked(346, state.held || !same(without2, state.unheard))) return x.refuse(346)
+  if (x.asked(347, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(315, false)
-  state.unheard = x.wrote(316, without2)
+  state.held = x.wrote(348, false)
+  state.unheard = x.wrote(349, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(317, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(317) // the request is not a shutdown
+  if (!x.asked(350, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(350) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1697,7 +1795,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(318, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(351, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1710,7 +1808,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(319, id === shutdownBarrierId)) return x.refuse(319) // the answer is for the runtime
+  if (!x.asked(352, id === shutdownBarrierId)) return x.refuse(352) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1718,7 +1816,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:69 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(320, state.phase === 'Acting')) {
+  if (x.asked(353, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1727,12 +1825,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(321, state.phase === 'Acting' && self === senior(x))) return x.refuse(321)
+  if (!x.asked(354, state.phase === 'Acting' && self === senior(x))) return x.refuse(354)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    322,
+    355,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1740,15 +1838,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  if (x.asked(323, isExpiryDue(x, reading.utc))) {
+  if (x.asked(356, isExpiryDue(x, reading.utc))) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    324,
+    357,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(324)
+  )) return x.refuse(357)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1779,14 +1877,24 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(325, state.phase === 'Acting')) return x.refuse(325) // a new ring gets a transition anyway
+  if (!x.asked(358, state.phase === 'Acting')) return x.refuse(358) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
+}
+
+/** spec/cluster/controller/roles.mu:30 */
+function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
+  const { self, state } = x
+  if (!x.asked(359, size(instances) !== 0)) return x.refuse(359) // nothing was left active
+  state.roles = x.wrote(
+    360,
+    put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
+  )
 }
 
 /** spec/cluster/controller/plan-digests.mu:45 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(326, state.dissenter !== null)) {
+  if (x.asked(361, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -1794,77 +1902,82 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/transition.mu:32 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.ringProtocol = x.wrote(327, protocol)
+  state.ringProtocol = x.wrote(362, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:36 */
 function suspend(x: ControllerWork): void {
-  const { state } = x
+  const { config, state } = x
   x.become(0, 'Waiting')
   state.reports = x.wrote(1, emptyMap<NodeId, Report>())
   state.doubts = x.wrote(2, emptySet<string>())
   state.carried = x.wrote(3, emptyMap<NodeId, Carryover>())
   state.neverQuorate = x.wrote(4, emptySet<NodeId>())
+  state.roleReports = x.wrote(5, emptyMap<NodeId, RoleReport>())
+  if (x.asked(6, !config.carriesRoles)) {
+    state.roles = x.wrote(7, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
+  }
   x.cancel(enough)
 }
 
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:63)
+ * (spec/cluster/controller/status-exchange.mu:68)
  */
 function sendStatusReport(x: ControllerWork): void {
-  const { state } = x
-  if (!x.asked(5, size(state.members) !== 0)) return // the ring has ended
+  const { self, state } = x
+  if (!x.asked(8, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
-  if (x.asked(6, state.survived && tracksSurvivors(x))) {
-    state.own = x.wrote(7, asSurvivor(state.own))
+  if (x.asked(9, state.survived && tracksSurvivors(x))) {
+    state.own = x.wrote(10, asSurvivor(state.own))
   }
-  state.survived = x.wrote(8, false)
-  if (x.asked(9, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
-    state.own = x.wrote(10, withProbeFirst(state.own, false))
-    state.resetUnproven = x.wrote(11, false)
+  state.survived = x.wrote(11, false)
+  if (x.asked(12, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+    state.own = x.wrote(13, withProbeFirst(state.own, false))
+    state.resetUnproven = x.wrote(14, false)
   }
-  if (x.asked(12, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(13, state.ring.seq)
+  if (x.asked(15, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(16, state.ring.seq)
   }
   state.seen = x.wrote(
-    14,
+    17,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      15,
+      18,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:76:48')),
-              'spec/cluster/controller/status-exchange.mu:76:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:81:48')),
+              'spec/cluster/controller/status-exchange.mu:81:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(16, emptySet<NodeId>())
+  state.roles = x.wrote(19, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
+  state.fenced = x.wrote(20, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:80:74')) &&
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:86:74')) &&
         tracksSurvivors(x)
     ).map(([n2, h2]) => n2),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:84:13').peer !== null
+      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:90:13').peer !== null
     ).map(
       ([n3, h3]) => [
         n3,
-        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:82:20'), get(state.asOf, n3) ?? 0),
+        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:88:20'), get(state.asOf, n3) ?? 0),
       ] as const
     ),
   )
@@ -1881,7 +1994,7 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(17, size(state.doubted) !== 0)) {
+  if (x.asked(21, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -1889,6 +2002,7 @@ function sendStatusReport(x: ControllerWork): void {
   }
   sendCarryover(x)
   reportIfNeverQuorate(x)
+  reportRoles(x)
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report: mine }) }))
 }
 
@@ -1896,14 +2010,14 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:108)
+ * (spec/cluster/controller/status-exchange.mu:115)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(18, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(19, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(20, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(22, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(23, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(24, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -1911,7 +2025,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
- * (spec/cluster/controller/status-exchange.mu:119)
+ * (spec/cluster/controller/status-exchange.mu:126)
  */
 function admitSurvivors(x: ControllerWork): void {
   const { self, state } = x
@@ -1920,47 +2034,47 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      21,
+      25,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:121:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:128:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:121:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:128:51').own),
             true,
           ),
         }),
       ),
     )
-    if (x.asked(22, n === self)) {
-      state.own = x.wrote(23, withProbeFirst(asSurvivor(state.own), true))
+    if (x.asked(26, n === self)) {
+      state.own = x.wrote(27, withProbeFirst(asSurvivor(state.own), true))
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:123:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:130:18').unprobed.items) {
       state.reports = x.wrote(
-        24,
+        28,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:124:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:131:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:124:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:131:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(25, n === self)) {
-        state.inherited = x.wrote(26, dropKeys(state.inherited, setOf<Job>([job])))
-        state.own = x.wrote(27, withPendingOperation(state.own, job))
+      if (x.asked(29, n === self)) {
+        state.inherited = x.wrote(30, dropKeys(state.inherited, setOf<Job>([job])))
+        state.own = x.wrote(31, withPendingOperation(state.own, job))
         x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
       }
     }
     state.reports = x.wrote(
-      28,
+      32,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:131:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:138:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -1970,40 +2084,40 @@ function admitSurvivors(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:144)
+ * (spec/cluster/controller/status-exchange.mu:151)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(29, 'Acting')
-  if (x.asked(30, tracksSurvivors(x))) {
+  x.become(33, 'Acting')
+  if (x.asked(34, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(31, has(state.members, n))) {
+    if (x.asked(35, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:150:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:150:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:157:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:157:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:151:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:158:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:151:9',
+          'spec/cluster/controller/status-exchange.mu:158:9',
         ),
       })
     } else {
       state.seen = x.wrote(
-        32,
+        36,
         put(
           state.seen,
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:153:20',
+            'spec/cluster/controller/status-exchange.mu:160:20',
           ),
         ),
       )
@@ -2012,48 +2126,49 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:155:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:162:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:156:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:163:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:157:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:164:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:154:9',
+          'spec/cluster/controller/status-exchange.mu:161:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(33, state.seen)
-  state.doubted = x.wrote(34, state.doubts)
-  state.memory = x.wrote(35, rememberDoubts(state.memory, cib, state.doubts, state.members))
-  state.doubts = x.wrote(36, emptySet<string>())
+  state.asOf = x.wrote(37, state.seen)
+  state.doubted = x.wrote(38, state.doubts)
+  state.memory = x.wrote(39, rememberDoubts(state.memory, cib, state.doubts, state.members))
+  state.doubts = x.wrote(40, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:165:16'),
+    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:172:16'),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:167:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:174:51'),
     ),
   })
   state.replica = x.wrote(
-    37,
+    41,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
+  mergeRoles(x)
   state.waits = x.wrote(
-    38,
+    42,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(39, state.waits)) {
+  if (x.asked(43, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(40, false)
+    state.fresh = x.wrote(44, false)
   }
   state.reports = x.wrote(
-    41,
+    45,
     mapValues(state.reports, (r6, n2) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n2))),
   )
   adoptCarryover(x)
@@ -2063,44 +2178,44 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:191)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:199)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    42,
+    46,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(43, quorum(x))) {
+  if (x.asked(47, quorum(x))) {
     state.replica = x.wrote(
-      44,
+      48,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
-    state.hadQuorum = x.wrote(45, true)
-    state.neverQuorate = x.wrote(46, emptySet<NodeId>())
+    state.hadQuorum = x.wrote(49, true)
+    state.neverQuorate = x.wrote(50, emptySet<NodeId>())
   }
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:298) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:306) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    47,
+    51,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '299:56'), now),
-            '299:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '307:56'), now),
+            '307:5',
           ),
         }),
       }),
@@ -2110,22 +2225,22 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster/controller/results.mu:21)
+ * (spec/cluster/controller/results.mu:22)
  */
 function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(48, has(keysOf(state.reports), from2))) {
+    if (x.asked(52, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        49,
+        53,
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:24:9'), {
+          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:25:9'), {
             own: afterResult(
               x,
-              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:24:42').own,
+              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:25:42').own,
               job,
               ending,
             ),
@@ -2134,9 +2249,11 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       )
     }
   } else {
+    const previous = lastAction(outcomesOf(hostHistory(x, h), job))
     setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, notBackdated(x, job, ending)))
+    updateRole(x, from2, job, ending)
     state.replica = x.wrote(
-      50,
+      54,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -2146,28 +2263,30 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = mine.items.some(
-      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:31:52'))
+      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:34:52'))
     )
+    const isKnownFailure = reprobe && state.ringProtocol >= rolesProtocol && repeatsFailedProbe(previous, ending)
     finish(x, mine)
-    if (x.asked(51, size(mine) !== 0 && !failed(job, ending))) {
-      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:34:53')))
+    if (x.asked(55, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:39:53')))
     }
-    if (x.asked(52, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(56, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(53, from2 === self)) {
-        state.own = x.wrote(54, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(57, from2 === self)) {
+        state.own = x.wrote(58, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
-    if (x.asked(55, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(59, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
+    if (!x.asked(60, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
   }
 }
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:49)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:55)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -2179,13 +2298,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       first(
         new List<number>(
           indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:52:83').name === route.source
+            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:58:83').name === route.source
           ),
         ),
       ),
     )
     state.lasting = x.wrote(
-      56,
+      61,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -2196,73 +2315,74 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(57, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(62, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    58,
+    63,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(59, !state.stale)) {
-    state.doubted = x.wrote(60, without(state.doubted, names))
+  if (x.asked(64, !state.stale)) {
+    state.doubted = x.wrote(65, without(state.doubted, names))
   }
 }
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:66)
+ * (spec/cluster/controller/results.mu:72)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(61, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(62, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:69:13')
+  state.fenced = x.wrote(66, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(67, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:75:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    63,
+    68,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:71:46')),
-            'spec/cluster/controller/results.mu:71:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:77:46')),
+            'spec/cluster/controller/results.mu:77:5',
           ),
         }),
       }),
     }),
   )
+  state.roles = x.wrote(69, dropKeys(state.roles, setOf<NodeId>([node])))
   unlock(
     x,
     setOf<string>(pairs(state.locks).filter(([name2, lock]) => lock.node === node).map(([name2, lock]) => name2)),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(64, alive || size(over) === 0)) {
+  if (x.asked(70, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(65, node === self)) {
+  if (x.asked(71, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:90) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:97) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    66,
+    72,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:91:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:98:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:93:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:100:13')
   finish(
     x,
     setOf<number>(
@@ -2272,20 +2392,20 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(67, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(73, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(68, node === self)) {
-    state.own = x.wrote(69, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(74, node === self)) {
+    state.own = x.wrote(75, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(70, node === self)) {
+  if (x.asked(76, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -2293,11 +2413,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(71, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(77, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    72,
+    78,
     put(
       state.reports,
       fencer,
@@ -2313,7 +2433,7 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:42)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:43)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId, undelayed: boolean): void {
   const { state } = x
@@ -2326,24 +2446,24 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:48:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:49:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:54 */
+/** spec/cluster/controller/requests.mu:55 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(73, has(nodes, self))) {
-    state.own = x.wrote(74, afterCleanup(state.own, cleanup, names))
+  if (x.asked(79, has(nodes, self))) {
+    state.own = x.wrote(80, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(75, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(81, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2353,7 +2473,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:68)
+ * (spec/cluster/controller/requests.mu:69)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -2364,13 +2484,13 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:78)
+ * (spec/cluster/controller/requests.mu:79)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(76, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(82, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    77,
+    83,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2380,28 +2500,30 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
- * (spec/cluster/controller/requests.mu:110)
+ * (spec/cluster/controller/requests.mu:111)
  */
 function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
   const { state } = x
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(78, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(84, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  state.roles = x.wrote(85, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
+  reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:118:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:122:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        79,
+        86,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:119:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:123:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:119:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:123:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -2421,12 +2543,12 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:129)
+ * (spec/cluster/controller/requests.mu:133)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(80, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(81, withStoppedInDoubt(state.own, names))
+  if (!x.asked(87, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(88, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2434,12 +2556,12 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:148)
+ * (spec/cluster/controller/requests.mu:152)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(82, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(83, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(89, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(90, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2449,58 +2571,58 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      84,
+      91,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:159:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:163:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:160:36'),
-        'spec/cluster/controller/requests.mu:160:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:164:36'),
+        'spec/cluster/controller/requests.mu:164:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:162:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:166:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:161:9',
+          'spec/cluster/controller/requests.mu:165:9',
         ),
       })
-    } else if (x.asked(85, has(keysOf(state.reports), n))) {
+    } else if (x.asked(92, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:166:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:166:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:170:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:170:48').own,
           ),
-          'spec/cluster/controller/requests.mu:166:9',
+          'spec/cluster/controller/requests.mu:170:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(86, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(93, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      87,
+      94,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:171:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:175:46')] as const
           ),
         ),
       ),
     )
-    state.index = x.wrote(88, indexOf(state.steps))
+    state.index = x.wrote(95, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.pausedPromotions = x.wrote(89, emptyMap<string, SortedSet<NodeId>>())
-  state.replica = x.wrote(90, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  state.pausedPromotions = x.wrote(96, emptyMap<string, SortedSet<NodeId>>())
+  state.replica = x.wrote(97, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
 }
 
 /**
@@ -2511,13 +2633,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(91, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(98, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    92,
+    99,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(93, true)
+  state.held = x.wrote(100, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -2535,7 +2657,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:41) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(94, has(state.remotes, host))) {
+  if (x.asked(101, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:42:54'),
@@ -2552,14 +2674,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(95, node === self)) {
+    if (x.asked(102, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(96, node === self)) return // another node shuts down
-    state.own = x.wrote(97, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(103, node === self)) return // another node shuts down
+    state.own = x.wrote(104, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
@@ -2567,7 +2689,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/time.mu:43 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(98, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
+  if (!x.asked(105, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -2582,11 +2704,11 @@ function sendCarryover(x: ControllerWork): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(99, adopted.time)
-  state.locks = x.wrote(100, adopted.locks)
-  state.carried = x.wrote(101, emptyMap<NodeId, Carryover>())
+  state.time = x.wrote(106, adopted.time)
+  state.locks = x.wrote(107, adopted.locks)
+  state.carried = x.wrote(108, emptyMap<NodeId, Carryover>())
   state.replica = x.wrote(
-    102,
+    109,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
     }),
@@ -2598,15 +2720,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(103, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(104, calendarOf(cib) !== null)
+  if (!x.asked(110, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(111, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu:66 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(105, self === senior(x))) {
+  if (x.asked(112, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -2618,11 +2740,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(106, now)
-  state.awaitingTime = x.wrote(107, false)
-  state.locks = x.wrote(108, datedAt(state.locks, now.utc))
+  state.time = x.wrote(113, now)
+  state.awaitingTime = x.wrote(114, false)
+  state.locks = x.wrote(115, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(109, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(116, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -2630,8 +2752,8 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 /** spec/cluster/controller/time.mu:109 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(110, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(111, dropKeys(state.locks, names))
+  if (!x.asked(117, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(118, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
@@ -2641,7 +2763,7 @@ function unlock(x: ControllerWork, names: SortedSet<string>): void {
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(112, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(119, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -2660,11 +2782,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(113, true)
+      state.partial = x.wrote(120, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        114,
+        121,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, promotionPause),
       )) {
         x.arm(
@@ -2685,10 +2807,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(115, false)
+  state.partial = x.wrote(122, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(116, has(state.armed, promotionPause) && !continues)) {
+  if (x.asked(123, has(state.armed, promotionPause) && !continues)) {
     x.cancel(promotionPause)
   }
   arrange(x, replans)
@@ -2699,7 +2821,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    117,
+    124,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -2712,7 +2834,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    118,
+    125,
     put(
       state.pausedPromotions,
       name2,
@@ -2724,19 +2846,13 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu:45 */
 function endPause(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(119, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(126, emptyMap<string, SortedSet<NodeId>>())
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
-/** Whether an operation may begin. `id` is its step, if it has one. (spec/cluster/controller/activation.mu:42) */
+/** Whether an operation may begin. `id` is its step, if it has one. (spec/cluster/controller/activation.mu:43) */
 function passGate(x: ControllerWork, host: number, job: Job, route: Route | null, id: number | null): boolean {
   const { state } = x
-  if (x.asked(
-    120,
-    state.ringProtocol < gateProtocol || !isActivation(job) && !has(state.memory.unverified, job.name),
-  )) {
-    return true
-  }
   const node = nodeAt(x, host)
   const target: NodeId = route !== null && job.task === taskMigrateTo
     ? min(
@@ -2745,15 +2861,16 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
             ([n, h]) => itemAt(
               state.replica.cluster.cib.nodes,
               h,
-              'spec/cluster/controller/activation.mu:49:57',
+              'spec/cluster/controller/activation.mu:47:57',
             ).name ===
               route.target
           ).map(([n, h]) => n),
         ),
-        'spec/cluster/controller/activation.mu:49:9',
+        'spec/cluster/controller/activation.mu:47:9',
       )
     : node
-  const refusal = isActivation(job) ? refusalOf(gateView(x), node, job, target) : null
+  const isGated = state.ringProtocol >= gateProtocol
+  const refusal = isGated && isActivation(job) ? refusalOf(gateView(x), node, job, target) : null
   if (refusal !== null) {
     x.emit(ActivationRefused$({ kind: 'ActivationRefused', node, job, refusal }))
     if (id !== null) {
@@ -2761,37 +2878,56 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  state.memory = x.wrote(121, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(127, isGated)) {
+    state.memory = x.wrote(128, rememberOperation(state.memory, state.replica.cluster, job, target))
+  }
+  raiseRole(x, node, job, target)
   return true
+}
+
+/** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu:64) */
+function guardUnfencing(x: ControllerWork, host: number, id: number): void {
+  const node = nodeAt(x, host)
+  if (!x.asked(129, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  const job = stopDueBeforeUnfencing(gateView(x), node)
+  if (job !== null) {
+    x.emit(ActivationRefused$({
+      kind: 'ActivationRefused',
+      node,
+      job,
+      refusal: ActiveWhileIsolated$({ kind: 'ActiveWhileIsolated' }),
+    }))
+    dropRefused(x, id, RefusedAction$({ node, job, refusal: ActiveWhileIsolated$({ kind: 'ActiveWhileIsolated' }) }))
+  } else {}
 }
 
 /**
  * Removes a refused step and those that wait for it. The rest of the transition continues.
- * (spec/cluster/controller/activation.mu:64)
+ * (spec/cluster/controller/activation.mu:72)
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(122, append(state.refusals, action))
+  state.refusals = x.wrote(130, append(state.refusals, action))
   state.steps = x.wrote(
-    123,
+    131,
     dropKeys(
       state.steps,
       only(
         withSuccessors(state.steps, setOf<number>([id])),
-        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:66:98').begun,
+        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:74:98').begun,
       ),
     ),
   )
-  state.index = x.wrote(124, indexOf(state.steps))
+  state.index = x.wrote(132, indexOf(state.steps))
   arrange(x, replansAtRefusal(state.steps))
 }
 
-/** spec/cluster/controller/activation.mu:71 */
+/** spec/cluster/controller/activation.mu:79 */
 function reportIfNeverQuorate(x: ControllerWork): void {
   const { state } = x
   // the gate does not need to know
   if (!x.asked(
-    125,
+    133,
     state.ringProtocol >= gateProtocol && !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped,
   )) return
   x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
@@ -2799,28 +2935,181 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 
 /**
  * Begins an action as if the scheduler had put it at this point of its graph.
- * (spec/cluster/controller/activation.mu:78)
+ * (spec/cluster/controller/activation.mu:86)
  */
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(126, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(134, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:80:20'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:88:20'),
     job,
     null,
   )
+}
+
+/** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu:36) */
+function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
+  const { state } = x
+  if (!x.asked(135, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  const i = instanceIn(job)
+  const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
+  state.roles = x.wrote(
+    136,
+    setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
+  )
+  if (x.asked(137, target !== node)) {
+    state.roles = x.wrote(138, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  }
+}
+
+/** spec/cluster/controller/roles.mu:44 */
+function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
+  const { state } = x
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
+  // the result changes no role
+  if (!x.asked(
+    139,
+    isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:46:19')) &&
+      job.class !== 'stonith',
+  )) return
+  const result = outcome(job, ending.status, ending.code, ending.at, false)
+  const before2 = recordOf(state.roles, node, instanceIn(job))
+  state.roles = x.wrote(
+    140,
+    setRecord(
+      state.roles,
+      node,
+      instanceIn(job),
+      afterDelivery(before2, result, historyOf(hostHistory(x, h), job), state.replica.cluster.cib),
+    ),
+  )
+}
+
+/**
+ * Brings the records of these nodes up to date with their histories in the replica.
+ * (spec/cluster/controller/roles.mu:58)
+ */
+function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
+  const { state } = x
+  const cib = state.replica.cluster.cib
+  for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
+    for (const history of hostHistory(x, h).histories.items) {
+      if (x.asked(141, history.class !== 'stonith')) {
+        const i = instanceOf(history)
+        state.roles = x.wrote(
+          142,
+          setRecord(
+            state.roles,
+            n,
+            i,
+            afterHistory(
+              recordOf(state.roles, n, i),
+              history,
+              cib,
+              isOnline(itemAt(cib.nodes, h, 'spec/cluster/controller/roles.mu:64:93')),
+            ),
+          ),
+        )
+      }
+    }
+  }
+}
+
+/** spec/cluster/controller/roles.mu:70 */
+function reportRoles(x: ControllerWork): void {
+  const { config, state } = x
+  // there is nothing to report
+  if (!x.asked(
+    143,
+    config.carriesRoles && state.ringProtocol >= rolesProtocol && (size(state.roles) !== 0 || state.mayHaveForgotten),
+  )) return
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: RolesKnown$({
+      kind: 'RolesKnown',
+      ring: state.ring,
+      report: RoleReport$({ roles: state.roles, mayHaveForgotten: state.mayHaveForgotten }),
+    }),
+  }))
+}
+
+/** spec/cluster/controller/roles.mu:76 */
+function mergeRoles(x: ControllerWork): void {
+  const { self, state } = x
+  if (x.asked(144, state.ringProtocol >= rolesProtocol)) {
+    const merged = merge(
+      mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
+        state.members.items.map(n => [n, rolesOfMember(state.roleReports, n, state.doubted)] as const),
+      ),
+      mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
+        without(keysOf(state.replica.cluster.hosts), state.members).items.map(
+          n2 => [
+            n2,
+            rolesOfAbsent(
+              state.roleReports,
+              n2,
+              mapOf<NodeId, Absence>(
+                pairs(state.reports).filter(([sender, r]) => has(r.absences, n2)).map(
+                  ([sender, r]) => [sender, valueAt(r.absences, n2, 'spec/cluster/controller/roles.mu:81:56')] as const
+                ),
+              ),
+            ),
+          ] as const
+        ),
+      ),
+    )
+    state.roles = x.wrote(145, keepPairs(merged, (n3, records) => size(records) !== 0))
+  } else {
+    state.roles = x.wrote(146, keepKeys(state.roles, setOf<NodeId>([self])))
+  }
+  if (x.asked(
+    147,
+    subset(ringNodesOf(state.replica.cluster), state.members) ||
+      dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
+  )) {
+    state.mayHaveForgotten = x.wrote(148, false)
+  }
+  state.roleReports = x.wrote(149, emptyMap<NodeId, RoleReport>())
+  reconcileRoles(x, keysOf(state.replica.cluster.hosts))
+}
+
+/** spec/cluster/controller/roles.mu:95 */
+function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
+  const { state } = x
+  // the gate has no such record
+  if (!x.asked(150, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
+  const instances = objection === null
+    ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
+    : emptySet<Instance>()
+  x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
+  if (!x.asked(151, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(152, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  abortTransition(x, 'the gate may admit what it has refused')
+}
+
+/**
+ * Whether the records confirm the scheduler's view that nothing runs with this ticket.
+ * (spec/cluster/controller/roles.mu:131)
+ */
+function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
+  const holders = ticketHolders(x, ticket)
+  for (const [name2, nodes] of pairs(holders)) {
+    x.emit(TicketHeldBack$({ kind: 'TicketHeldBack', ticket, resource: name2, nodes }))
+  }
+  return size(holders) === 0
 }
 
 /** spec/cluster/controller/plan-digests.mu:26 */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(127, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(153, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   const digest = digestOfPlan(mapValues(planned, s => DigestedStep$({ command: s.deed, after: s.after })))
   state.expectedDigests = x.wrote(
-    128,
+    154,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -2833,10 +3122,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>): void {
 /** spec/cluster/controller/plan-digests.mu:33 */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(129, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(130, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(155, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(156, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      131,
+      157,
       put(
         state.expectedDigests,
         from2,
@@ -2844,7 +3133,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(132, from2)
+    state.dissenter = x.wrote(158, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, 1000)
@@ -2857,9 +3146,9 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(133, true)
-  state.onlyNotified = x.wrote(134, false)
-  state.restarting = x.wrote(135, emptySet<number>())
+  state.stale = x.wrote(159, true)
+  state.onlyNotified = x.wrote(160, false)
+  state.restarting = x.wrote(161, emptySet<number>())
 }
 
 /**
@@ -2869,7 +3158,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    136,
+    162,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:44:28'),
@@ -2878,16 +3167,16 @@ function afterEvent(x: ControllerWork): void {
   )
   advance(x)
   if (x.asked(
-    137,
+    163,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(138, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(164, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(139, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(165, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -2896,7 +3185,8 @@ function afterEvent(x: ControllerWork): void {
     state.members,
     !state.waits,
   )
-  if (x.asked(140, state.ringProtocol >= identityProtocol)) {
+  roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
+  if (x.asked(166, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -2904,48 +3194,48 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:74)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:75)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(141, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(167, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(142, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(143, state.stale)) {
+  if (!x.asked(168, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(169, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(144, !state.held)) return // satellites have yet to report
-  if (!x.asked(145, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(146, state.stale && !underWay(x))) {
+  if (!x.asked(170, !state.held)) return // satellites have yet to report
+  if (!x.asked(171, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(172, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(147, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(173, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(148, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:82:5')
+  for (let turn = 0; x.asked(174, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:83:5')
     computeTransition(x)
   }
-  if (x.asked(149, state.stale)) {
-    state.due = x.wrote(150, emptySet<number>())
-    state.backlog = x.wrote(151, emptyMap<number, List<number>>())
+  if (x.asked(175, state.stale)) {
+    state.due = x.wrote(176, emptySet<number>())
+    state.backlog = x.wrote(177, emptyMap<number, List<number>>())
   }
-  if (!x.asked(152, !state.stale)) return // actions are in flight
+  if (!x.asked(178, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(153, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:90:5')
+  for (let turn2 = 0; x.asked(179, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:91:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(154, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(180, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(155, size(absent) >= size(state.members))) {
+    if (x.asked(181, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -2955,7 +3245,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:99:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:100:39')),
         ] as const
       ),
     ),
@@ -2964,7 +3254,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:112)
+ * (spec/cluster/controller/transition.mu:113)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2973,13 +3263,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(156, emptySet<number>())
+  state.due = x.wrote(182, emptySet<number>())
   if (x.asked(
-    157,
+    183,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:115:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:116:71').begun
       ),
   )) {
     return next
@@ -2987,14 +3277,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:124) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:125) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:125:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:126:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(158, isFull(x, h))) {
-        state.backlog = x.wrote(159, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(184, isFull(x, h))) {
+        state.backlog = x.wrote(185, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3005,64 +3295,64 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:132) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:133) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:133:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:134:54'))
-  for (let turn = 0; x.asked(160, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:134:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:134:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:135:54'))
+  for (let turn = 0; x.asked(186, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:135:5')
     if (x.asked(
-      161,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:10')) &&
+      187,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:137:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:41'),
-          'spec/cluster/controller/transition.mu:136:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:137:41'),
+          'spec/cluster/controller/transition.mu:137:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:137:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    162,
+    188,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:143) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:144) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      163,
+      189,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:145:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:146:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:145:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:146:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(164, false)
+      state.onlyNotified = x.wrote(190, false)
     }
-    state.due = x.wrote(165, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(191, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      166,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:39')),
+      192,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:150:39')),
     )
-    state.steps = x.wrote(167, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(193, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:162)
+ * (spec/cluster/controller/transition.mu:163)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(168, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:163:5')
+  for (let turn = 0; x.asked(194, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:164:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -3071,7 +3361,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:170)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:171)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -3082,7 +3372,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:175:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:176:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -3093,25 +3383,25 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:183)
+ * (spec/cluster/controller/transition.mu:184)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(169, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(170, requests)
-  if (x.asked(171, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(172, false)
+  if (!x.asked(195, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(196, requests)
+  if (x.asked(197, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(198, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster/controller/transition.mu:216 */
+/** spec/cluster/controller/transition.mu:217 */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
   const plan = planTransition(input2)
-  if (x.asked(173, plan.begins)) {
-    state.memory = x.wrote(174, input2.memory)
+  if (x.asked(199, plan.begins)) {
+    state.memory = x.wrote(200, input2.memory)
     beginTransition(x, plan, input2.urgent || plan.bypassesFencing)
   } else {
     for (const s of plan.steps.values) {
@@ -3124,41 +3414,45 @@ function computeTransition(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:229 */
+/** spec/cluster/controller/transition.mu:230 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
   sendDigest(x, plan.steps)
-  state.stale = x.wrote(175, false)
-  state.restarting = x.wrote(176, emptySet<number>())
-  state.refusals = x.wrote(177, List.of<RefusedAction>())
-  state.steps = x.wrote(178, plan.steps)
-  state.index = x.wrote(179, indexOf(state.steps))
-  state.due = x.wrote(180, keysOf(state.steps))
-  state.backlog = x.wrote(181, emptyMap<number, List<number>>())
-  state.doubted = x.wrote(182, plan.doubted)
-  state.exposed = x.wrote(183, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(184, routesOf(state.steps, work))
-  state.lasting = x.wrote(185, unabortable(state.steps, work))
+  state.stale = x.wrote(201, false)
+  state.restarting = x.wrote(202, emptySet<number>())
+  state.refusals = x.wrote(203, List.of<RefusedAction>())
+  state.steps = x.wrote(204, plan.steps)
+  state.index = x.wrote(205, indexOf(state.steps))
+  state.due = x.wrote(206, keysOf(state.steps))
+  state.backlog = x.wrote(207, emptyMap<number, List<number>>())
+  state.doubted = x.wrote(208, plan.doubted)
+  state.exposed = x.wrote(209, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(210, routesOf(state.steps, work))
+  state.lasting = x.wrote(211, unabortable(state.steps, work))
   state.delays = x.wrote(
-    186,
+    212,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(187, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(188, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:246:10') && !done2)) {
+    state.vacant = x.wrote(213, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
+    if (x.asked(214, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:247:10'))) {
+      const result = confirmsVacancy(x, ticket)
+      state.vacant = x.wrote(215, put(state.vacant, ticket, result))
+    }
+    if (x.asked(216, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:248:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(189, plan.notifiesOnce)
-  state.locks = x.wrote(190, plan.locks)
-  if (x.asked(191, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(217, plan.notifiesOnce)
+  state.locks = x.wrote(218, plan.locks)
+  if (x.asked(219, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(192, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(220, nextExpiryIn(work))
   state.barred = x.wrote(
-    193,
+    221,
     given(
       place(x),
       it =>
@@ -3166,7 +3460,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(194, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(222, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -3179,77 +3473,77 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:284)
+ * (spec/cluster/controller/transition.mu:286)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(195, admitted)) return // the gate has refused it
+  if (!x.asked(223, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:289:45').action
-  if (x.asked(196, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(197, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
+  if (x.asked(224, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(225, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(198, has(state.remotes, h))) {
+  if (x.asked(226, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(199, route !== null)) {
-    state.doubted = x.wrote(200, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(227, route !== null)) {
+    state.doubted = x.wrote(228, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(201, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(229, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        202,
+        230,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:299:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:301:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(203, h === place(x))) return // another node runs it
-  state.own = x.wrote(204, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(205, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(231, h === place(x))) return // another node runs it
+  state.own = x.wrote(232, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(233, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:310)
+ * (spec/cluster/controller/transition.mu:312)
  */
 function fire(x: ControllerWork, id: number): void {
-  const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:311:16')
+  const { self, state } = x
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:313:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:313:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:315:59'))
         : false,
   )
-  if (x.asked(206, hostOf(step) === null || unreachable)) {
+  if (x.asked(234, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(207, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(235, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      208,
+      236,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:320:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:322:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(209, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(237, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3258,46 +3552,51 @@ function fire(x: ControllerWork, id: number): void {
       beginOperation(x, h, job, id)
       break matched
     }
+    if (it2.kind === 'Fences' && it2.action === 'on') {
+      const { host: h2 } = it2
+      guardUnfencing(x, h2, id)
+      break matched
+    }
     if (it2.kind === 'Ends') {
-      const { host: h2, job: job2 } = it2
-      setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
-      commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(210, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(211, withoutMonitor(state.own, job2))
+      const { host: h3, job: job2 } = it2
+      setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
+      commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
+      if (!x.asked(238, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(239, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
-      const { host: h3, name: name2 } = it2
-      arrange(x, replansAtStep(step.deed, hostHistory(x, h3)))
-      clearFailCount(x, h3, name2)
+      const { host: h4, name: name2 } = it2
+      arrange(x, replansAtStep(step.deed, hostHistory(x, h4)))
+      clearFailCount(x, h4, name2)
       break matched
     }
     if (it2.kind === 'Forgets') {
-      const { host: h4, name: name3 } = it2
-      const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
+      const { host: h5, name: name3 } = it2
+      const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(212, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      arrange(x, replansAtStep(step.deed, hostHistory(x, h4)))
-      if (x.asked(213, !mayBeActive && hostHistory(x, h4).histories.items.some(one2 => one2.name === name3))) {
+      if (!x.asked(240, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
+      if (x.asked(241, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          214,
+          242,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
               name3,
-              union(get(state.memory.erased, name3) ?? emptySet<NodeId>(), setOf<NodeId>([nodeAt(x, h4)])),
+              union(get(state.memory.erased, name3) ?? emptySet<NodeId>(), setOf<NodeId>([nodeAt(x, h5)])),
             ),
           }),
         )
       }
-      deleteHistory(x, h4, name3)
+      deleteHistory(x, h5, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
-      const { host: h5 } = it2
-      if (x.asked(215, state.exposed)) {
-        if (x.asked(216, h5 === place(x))) {
+      const { host: h6 } = it2
+      if (x.asked(243, state.exposed)) {
+        if (x.asked(244, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3305,26 +3604,31 @@ function fire(x: ControllerWork, id: number): void {
       }
     }
     if (it2.kind === 'Releases') {
-      const { host: h6 } = it2
+      const { host: h7 } = it2
       state.replica = x.wrote(
-        217,
+        245,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
-                h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:353:52')),
-                'spec/cluster/controller/transition.mu:353:9',
+                h7,
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:356:52')),
+                'spec/cluster/controller/transition.mu:356:9',
               ),
             }),
           }),
         }),
       )
-      commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(218, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(219, true)
-      x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
+      commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
+      if (!x.asked(246, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(247, true)
+      x.emit(Departing$({
+        kind: 'Departing',
+        vacant: size(activeIn(state.own)) === 0 &&
+          size(state.inherited) === 0 &&
+          size(holdersAmong(x, setOf<NodeId>([self]))) === 0,
+      }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
     }
@@ -3335,41 +3639,41 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:364 */
+/** spec/cluster/controller/transition.mu:367 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(220, host === place(x))) {
-    state.own = x.wrote(221, withFailuresCleared(state.own, name2))
+  if (x.asked(248, host === place(x))) {
+    state.own = x.wrote(249, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:369 */
+/** spec/cluster/controller/transition.mu:372 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(222, host === place(x))) {
-    state.own = x.wrote(223, withoutHistory(state.own, name2))
+  if (x.asked(250, host === place(x))) {
+    state.own = x.wrote(251, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:377)
+ * (spec/cluster/controller/transition.mu:380)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(224, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(252, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(225, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(253, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -3382,19 +3686,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:186) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:190) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:188) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:192) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:190)
+ * (spec/cluster/controller.mu:194)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -3406,29 +3710,29 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:199) */
+/** The cluster properties. (spec/cluster/controller.mu:203) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:201) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:205) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:203 */
+/** spec/cluster/controller.mu:207 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
-/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:135) */
+/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:142) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
   return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:180)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:188)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -3440,14 +3744,14 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:296) */
+/** A host's history in the replica. (spec/cluster/controller.mu:304) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '296:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '304:58'))
 }
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:113)
+ * (spec/cluster/controller/results.mu:120)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -3464,15 +3768,15 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
 
 /**
  * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
- * (spec/cluster/controller/requests.mu:138)
+ * (spec/cluster/controller/requests.mu:142)
  */
 function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolean {
   const { state } = x
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:141:24'),
-    'spec/cluster/controller/requests.mu:141:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:145:24'),
+    'spec/cluster/controller/requests.mu:145:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -3555,13 +3859,66 @@ function gateView({ state }: ControllerReading): GateView {
     rebooting: nodesBeingRebooted(state.reports),
     excused: state.unheard,
     memory: state.memory,
+    roles: state.ringProtocol >= rolesProtocol ? state.roles : null,
   })
+}
+
+/**
+ * The records that count. Without fencing, a node that is offline is taken to run nothing.
+ * (spec/cluster/controller/roles.mu:106)
+ */
+function bindingRoles({ state }: ControllerReading): SortedMap<NodeId, SortedMap<Instance, RoleRecord>> {
+  return state.ringProtocol < rolesProtocol
+    ? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>()
+    : isFencingEnabled(state.replica.cluster.cib)
+        ? state.roles
+        : keepKeys(
+            state.roles,
+            setOf<NodeId>(
+              pairs(state.replica.cluster.hosts).filter(
+                ([n, h]) => isOnline(
+                  itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:109:71'),
+                )
+              ).map(([n, h]) => n),
+            ),
+          )
+}
+
+/** Those of the nodes on which a configured resource may be active. (spec/cluster/controller/roles.mu:112) */
+function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet<NodeId> {
+  const { state } = x
+  return meets(keysOf(state.roles), nodes)
+    ? recordedHolders(
+        keepKeys(bindingRoles(x), nodes),
+        setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
+        started,
+      )
+    : emptySet<NodeId>()
+}
+
+/**
+ * The resources that may still have a role which needs this ticket, with the nodes of each.
+ * (spec/cluster/controller/roles.mu:118)
+ */
+function ticketHolders(x: ControllerReading, ticket: string): SortedMap<string, SortedSet<NodeId>> {
+  const { state } = x
+  let all: SortedMap<string, SortedSet<NodeId>> = emptyMap<string, SortedSet<NodeId>>()
+  const table = bindingRoles(x)
+  for (const t of dependencies(state.replica.cluster.cib).items.filter(one => one.ticket === ticket)) {
+    for (const name2 of dependents(state.replica.cluster.cib, t).items) {
+      const nodes = recordedHolders(table, setOf<string>([name2]), t.role === promoted ? promoted : started)
+      if (size(nodes) !== 0) {
+        all = put(all, name2, nodes)
+      }
+    }
+  }
+  return all
 }
 
 /**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:67)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:68)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -3569,7 +3926,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:70)
+ * (spec/cluster/controller/transition.mu:71)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -3577,7 +3934,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:103)
+ * (spec/cluster/controller/transition.mu:104)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -3588,18 +3945,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:121 */
+/** spec/cluster/controller/transition.mu:122 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:154 */
+/** spec/cluster/controller/transition.mu:155 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:158:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:158:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -3607,7 +3964,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * Whether a failure to fence this node is news for `cluster/planner/dead-man`.
- * (spec/cluster/controller/transition.mu:191)
+ * (spec/cluster/controller/transition.mu:192)
  */
 function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
   return state.ringProtocol >= deadManProtocol &&
@@ -3618,7 +3975,7 @@ function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:198 */
+/** spec/cluster/controller/transition.mu:199 */
 function planInput(x: ControllerReading): PlanInput {
   const { state } = x
   return PlanInput$({
@@ -3639,16 +3996,16 @@ function planInput(x: ControllerReading): PlanInput {
   })
 }
 
-/** spec/cluster/controller/transition.mu:267 */
+/** spec/cluster/controller/transition.mu:269 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:269:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:271:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:272:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:274:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -3660,7 +4017,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:278)
+ * (spec/cluster/controller/transition.mu:280)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3679,6 +4036,7 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'parting', shape: { kind: 'duration' }, optional: true },
     { name: 'window', shape: { kind: 'int' }, optional: true },
     { name: 'comparesPlans', shape: { kind: 'bool' }, optional: true },
+    { name: 'carriesRoles', shape: { kind: 'bool' }, optional: true },
     { name: 'takesProposals', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
@@ -3686,6 +4044,7 @@ const settingsOfController: Settings<ControllerConfig> = {
     parting: () => 15000,
     window: () => 128,
     comparesPlans: () => false,
+    carriesRoles: () => false,
     takesProposals: () => false,
   },
   requires: [],
@@ -3697,329 +4056,364 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'doubts := {}', field: 'doubts' },
   /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 40, column: 5, text: 'carried := {}', field: 'carried' },
   /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 5 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 6 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'survived := false', field: 'survived' },
-  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 12 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 17 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'doubted != {}' },
-  /* 18 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 110, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 111, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 112, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 10, text: 'n == self' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 125, column: 12, text: 'n == self' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 126, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 127, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 5, text: 'become Acting', field: 'phase' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 8, text: 'tracksSurvivors()' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 10, text: 'n in members' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 163, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 170, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 8, text: 'awaitingNodes' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'quorum()' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 195, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 47 */ { kind: 'assign', file, line: 299, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 23, column: 18, text: 'from in keys(reports)' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 24, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 28, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 39, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 53, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 57 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 58, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 60, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 62, column: 8, text: 'not aborted' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 62, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 67, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 68, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 71, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 76, column: 8, text: 'alive or over == {}' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 83, column: 8, text: 'node == self' },
-  /* 66 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 101, column: 8, text: 'node == self' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 101, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 58, column: 8, text: 'self in nodes' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 58, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 79, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 114, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 119, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 130, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 131, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 149, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 150, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 159, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 17, text: 'n in keys(reports)' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 170, column: 8, text: 'given.hosts != before.hosts' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 171, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 172, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 175, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 176, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 42, column: 8, text: 'host in remotes' },
-  /* 95 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 44, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 50, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 51, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 61, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 62, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'self == senior()' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 91, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 92, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 95, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 110, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 111, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 117, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 43, column: 8, text: 'ringProtocol < gateProtocol or not isActivation(job) and job.name not in memory.unverified' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 59, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 65, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 67, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 125 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 72, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
-  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 27, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 29, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 36, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 39, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'remotes != {} and idle()' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 75, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 76, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 77, column: 8, text: 'aborted' },
-  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 78, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 79, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 80, column: 8, text: 'aborted and not underWay()' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 81, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 148 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 82, column: 11, text: 'aborted and not underWay()' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 84, column: 7, text: 'due := {}', field: 'due' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 85, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 87, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 153 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 90, column: 11, text: 'next != []' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 97, column: 10, text: 'size(absent) >= size(members)' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 114, column: 5, text: 'due := {}', field: 'due' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 126, column: 21, text: 'isFull(h)' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 126, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 160 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 134, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 136, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 139, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 145, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 168 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 163, column: 11, text: 'unblockedLasting() != {}' },
-  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 186, column: 8, text: 'requests == {}' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 219, column: 8, text: 'plan.begins' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'steps := plan.steps', field: 'steps' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 10, text: 'vacant[ticket] and not done' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 251, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 257, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 287, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 290, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 293, column: 8, text: 'h in remotes' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'route != None' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 318, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 339, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 342, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 215 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 29, text: 'exposed' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 348, column: 43, text: 'Some(h) == place()' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 355, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 356, column: 9, text: 'released := true', field: 'released' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 367, column: 8, text: 'Some(host) == place()' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 372, column: 8, text: 'Some(host) == place()' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 372, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 379, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 225 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 381, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 226 */ { kind: 'assign', file, line: 207, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 227 */ { kind: 'assign', file, line: 208, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 228 */ { kind: 'assign', file, line: 210, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'members := {}', field: 'members' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'members := all', field: 'members' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 50, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 8, text: 'not established' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 22, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 8, text: 'self in keys(reports)' },
-  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 241 */ { kind: 'where', file, line: 217, column: 41, text: 'theirs == ring and from in members' },
-  /* 242 */ { kind: 'assign', file, line: 218, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 243 */ { kind: 'if', file, line: 219, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 244 */ { kind: 'if', file, line: 220, column: 12, text: 'members subset keys(reports)' },
-  /* 245 */ { kind: 'where', file, line: 222, column: 44, text: 'theirs == ring' },
-  /* 246 */ { kind: 'assign', file, line: 222, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 247 */ { kind: 'where', file, line: 223, column: 34, text: 'theirs == ring' },
-  /* 248 */ { kind: 'assign', file, line: 223, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 249 */ { kind: 'where', file, line: 224, column: 40, text: 'theirs == ring' },
-  /* 250 */ { kind: 'assign', file, line: 224, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 251 */ { kind: 'where', file, line: 225, column: 28, text: 'from in keys(reports)' },
-  /* 252 */ { kind: 'assign', file, line: 225, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 253 */ { kind: 'where', file, line: 226, column: 42, text: 'from in keys(reports)' },
-  /* 254 */ { kind: 'assign', file, line: 226, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 255 */ { kind: 'where', file, line: 231, column: 35, text: 'done and from in keys(reports)' },
-  /* 256 */ { kind: 'assign', file, line: 232, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 257 */ { kind: 'if', file, line: 233, column: 12, text: 'from == self' },
-  /* 258 */ { kind: 'assign', file, line: 233, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 259 */ { kind: 'where', file, line: 235, column: 42, text: 'theirs == ring' },
-  /* 260 */ { kind: 'where', file, line: 236, column: 42, text: 'theirs == ring' },
-  /* 261 */ { kind: 'if', file, line: 236, column: 63, text: 'fencer == self' },
-  /* 262 */ { kind: 'where', file, line: 239, column: 30, text: 'from in keys(reports)' },
-  /* 263 */ { kind: 'where', file, line: 249, column: 35, text: 'done' },
-  /* 264 */ { kind: 'where', file, line: 250, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 265 */ { kind: 'assign', file, line: 251, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 266 */ { kind: 'where', file, line: 254, column: 34, text: 'done' },
-  /* 267 */ { kind: 'where', file, line: 255, column: 28, text: 'not unfencingFailed' },
-  /* 268 */ { kind: 'assign', file, line: 256, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 269 */ { kind: 'where', file, line: 260, column: 28, text: 'from in keys(reports)' },
-  /* 270 */ { kind: 'assign', file, line: 261, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 271 */ { kind: 'where', file, line: 264, column: 42, text: 'theirs == ring' },
-  /* 272 */ { kind: 'where', file, line: 265, column: 42, text: 'theirs == ring' },
-  /* 273 */ { kind: 'if', file, line: 265, column: 63, text: 'fencer == self' },
-  /* 274 */ { kind: 'where', file, line: 268, column: 30, text: 'from in keys(reports)' },
-  /* 275 */ { kind: 'if', file, line: 270, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
-  /* 276 */ { kind: 'assign', file, line: 272, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 277 */ { kind: 'assign', file, line: 274, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 278 */ { kind: 'where', file, line: 276, column: 42, text: 'theirs == ring' },
-  /* 279 */ { kind: 'where', file, line: 278, column: 40, text: 'theirs == ring' },
-  /* 280 */ { kind: 'assign', file, line: 287, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 281 */ { kind: 'assign', file, line: 288, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 106, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 108, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 122, column: 8, text: 'done and action != "on"' },
-  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 122, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 289 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 290 */ { kind: 'when', file, line: 308, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 291 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 292 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node not in online()' },
-  /* 293 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 294 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 35, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 86, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 87, column: 8, text: 'phase == Acting' },
-  /* 299 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 91, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 301 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 100, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 63, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 8, text: 'without != inGracePeriod' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 96, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 70, column: 8, text: 'phase == Acting' },
-  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 74, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 81, column: 8, text: 'isExpiryDue(reading.utc)' },
-  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 83, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 46, column: 8, text: 'dissenter != None' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 42, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'not config.carriesRoles' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 34, text: 'roles := {}', field: 'roles' },
+  /* 8 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'survived := false', field: 'survived' },
+  /* 12 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 105, column: 8, text: 'doubted != {}' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 117, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 118, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 10, text: 'n == self' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 12, text: 'n == self' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'become Acting', field: 'phase' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'tracksSurvivors()' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'n in members' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 169, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 170, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 8, text: 'awaitingNodes' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 200, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 201, column: 8, text: 'quorum()' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 202, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 203, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 51 */ { kind: 'assign', file, line: 307, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 24, column: 18, text: 'from in keys(reports)' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 25, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 31, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 38, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 42, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'from == self' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 44, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 47, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 59, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 64, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 66, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 68, column: 8, text: 'not aborted' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 68, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 73, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 74, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 77, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 5, text: 'roles := roles - { node }', field: 'roles' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 83, column: 8, text: 'alive or over == {}' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 90, column: 8, text: 'node == self' },
+  /* 72 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 98, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 103, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 108, column: 8, text: 'node == self' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 108, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 59, column: 8, text: 'self in nodes' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 59, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 80, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 81, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 115, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 116, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 123, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 135, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 153, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 154, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 163, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 169, column: 17, text: 'n in keys(reports)' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 174, column: 8, text: 'given.hosts != before.hosts' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 175, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 176, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 179, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 180, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 42, column: 8, text: 'host in remotes' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 44, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 50, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 51, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 61, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 62, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'self == senior()' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 91, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 92, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 95, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 110, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 111, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 117, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 124 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
+  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 84, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 86, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 88, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 89, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 27, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 29, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 36, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 39, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'remotes != {} and idle()' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 61, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 76, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 77, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'aborted' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 79, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 80, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 81, column: 8, text: 'aborted and not underWay()' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 82, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 174 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 83, column: 11, text: 'aborted and not underWay()' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 85, column: 7, text: 'due := {}', field: 'due' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 86, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 88, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 179 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 91, column: 11, text: 'next != []' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 96, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 98, column: 10, text: 'size(absent) >= size(members)' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 115, column: 5, text: 'due := {}', field: 'due' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 184 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 127, column: 21, text: 'isFull(h)' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 127, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 186 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 135, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 137, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 140, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 146, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 147, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 194 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 164, column: 11, text: 'unblockedLasting() != {}' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'requests == {}' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 8, text: 'plan.begins' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 5, text: 'steps := plan.steps', field: 'steps' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 247, column: 10, text: 'vacant[ticket]' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 10, text: 'vacant[ticket] and not done' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 292, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 298, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 301, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 304, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 320, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 331, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 332, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 342, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 346, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 243 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 29, text: 'exposed' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 351, column: 43, text: 'Some(h) == place()' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 356, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 358, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 359, column: 9, text: 'released := true', field: 'released' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 370, column: 8, text: 'Some(host) == place()' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 370, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 375, column: 8, text: 'Some(host) == place()' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 375, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 382, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 253 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 384, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 254 */ { kind: 'assign', file, line: 211, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 255 */ { kind: 'assign', file, line: 212, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 256 */ { kind: 'assign', file, line: 214, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'members := {}', field: 'members' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'members := all', field: 'members' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 50, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 8, text: 'not established' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 266 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 147, column: 8, text: 'self in keys(reports)' },
+  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 270 */ { kind: 'where', file, line: 221, column: 41, text: 'theirs == ring and from in members' },
+  /* 271 */ { kind: 'assign', file, line: 222, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 272 */ { kind: 'if', file, line: 223, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 273 */ { kind: 'if', file, line: 224, column: 12, text: 'members subset keys(reports)' },
+  /* 274 */ { kind: 'where', file, line: 226, column: 44, text: 'theirs == ring' },
+  /* 275 */ { kind: 'assign', file, line: 226, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 276 */ { kind: 'where', file, line: 227, column: 34, text: 'theirs == ring' },
+  /* 277 */ { kind: 'assign', file, line: 227, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 278 */ { kind: 'where', file, line: 228, column: 40, text: 'theirs == ring' },
+  /* 279 */ { kind: 'assign', file, line: 228, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 280 */ { kind: 'where', file, line: 229, column: 40, text: 'theirs == ring' },
+  /* 281 */ { kind: 'assign', file, line: 229, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 282 */ { kind: 'where', file, line: 230, column: 28, text: 'from in keys(reports)' },
+  /* 283 */ { kind: 'assign', file, line: 230, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 284 */ { kind: 'where', file, line: 231, column: 42, text: 'from in keys(reports)' },
+  /* 285 */ { kind: 'assign', file, line: 231, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 286 */ { kind: 'where', file, line: 236, column: 35, text: 'done and from in keys(reports)' },
+  /* 287 */ { kind: 'assign', file, line: 237, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 288 */ { kind: 'if', file, line: 238, column: 12, text: 'from in roleReports and node != from' },
+  /* 289 */ { kind: 'assign', file, line: 239, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 290 */ { kind: 'if', file, line: 241, column: 12, text: 'from == self' },
+  /* 291 */ { kind: 'assign', file, line: 241, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 292 */ { kind: 'where', file, line: 243, column: 42, text: 'theirs == ring' },
+  /* 293 */ { kind: 'where', file, line: 244, column: 42, text: 'theirs == ring' },
+  /* 294 */ { kind: 'if', file, line: 244, column: 63, text: 'fencer == self' },
+  /* 295 */ { kind: 'where', file, line: 247, column: 30, text: 'from in keys(reports)' },
+  /* 296 */ { kind: 'where', file, line: 257, column: 35, text: 'done' },
+  /* 297 */ { kind: 'where', file, line: 258, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 298 */ { kind: 'assign', file, line: 259, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 299 */ { kind: 'where', file, line: 262, column: 34, text: 'done' },
+  /* 300 */ { kind: 'where', file, line: 263, column: 28, text: 'not unfencingFailed' },
+  /* 301 */ { kind: 'assign', file, line: 264, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 302 */ { kind: 'where', file, line: 268, column: 28, text: 'from in keys(reports)' },
+  /* 303 */ { kind: 'assign', file, line: 269, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 304 */ { kind: 'where', file, line: 272, column: 42, text: 'theirs == ring' },
+  /* 305 */ { kind: 'where', file, line: 273, column: 42, text: 'theirs == ring' },
+  /* 306 */ { kind: 'if', file, line: 273, column: 63, text: 'fencer == self' },
+  /* 307 */ { kind: 'where', file, line: 276, column: 30, text: 'from in keys(reports)' },
+  /* 308 */ { kind: 'if', file, line: 278, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
+  /* 309 */ { kind: 'assign', file, line: 280, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 310 */ { kind: 'assign', file, line: 282, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 311 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
+  /* 312 */ { kind: 'where', file, line: 286, column: 40, text: 'theirs == ring' },
+  /* 313 */ { kind: 'assign', file, line: 295, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 314 */ { kind: 'assign', file, line: 296, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 113, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 115, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 129, column: 8, text: 'done and action != "on"' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 129, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 320 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 323 */ { kind: 'when', file, line: 316, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 324 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 325 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node not in online()' },
+  /* 326 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 327 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 36, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'phase == Acting' },
+  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 92, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 335 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 101, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 336 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 339 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 341 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 342 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 346 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 347 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 350 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 351 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 352 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 70, column: 8, text: 'phase == Acting' },
+  /* 354 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 74, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 355 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 356 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 81, column: 8, text: 'isExpiryDue(reading.utc)' },
+  /* 357 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 83, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 358 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 359 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 361 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 46, column: 8, text: 'dissenter != None' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4119,6 +4513,13 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'memory', shape: GateMemoryShape, durable: false, phases: ['Acting'] },
     { name: 'refusals', shape: { kind: 'list', of: RefusedActionShape }, durable: false, phases: ['Acting'] },
     {
+      name: 'roles',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
+      durable: false,
+    },
+    { name: 'roleReports', shape: { kind: 'map', key: { kind: 'node' }, of: RoleReportShape }, durable: false },
+    { name: 'mayHaveForgotten', shape: { kind: 'bool' }, durable: false },
+    {
       name: 'expectedDigests',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'text' } } },
       durable: false,
@@ -4131,7 +4532,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:74 */
+/** spec/cluster/controller.mu:75 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -4163,6 +4564,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Ask
     | Answer
     | ClockRead
+    | ActiveSinceBoot
     | ProtocolAgreed,
   emits: Announce
     | Execute
@@ -4174,6 +4576,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Directed
     | ReadClock
     | ActivationRefused
+    | ConfirmationDecided
+    | TicketHeldBack
     | PlansDiffer
     | RemotesSettled
     | RosterIs
@@ -4194,7 +4598,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '2de48abf504b5a59c94bc4c96ec8f8f7968bd4c50bdf6dc0ef4c8a17651c07a4',
+  hash: 'f9b3c30003b3534c3f838d1a15fcab0edd144e376c3927aee23e9716e0ba0911',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -4237,6 +4641,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AskShape,
     AnswerShape,
     ClockReadShape,
+    ActiveSinceBootShape,
     ProtocolAgreedShape,
   ],
   sends: [],
@@ -4251,6 +4656,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     DirectedShape,
     ReadClockShape,
     ActivationRefusedShape,
+    ConfirmationDecidedShape,
+    TicketHeldBackShape,
     PlansDifferShape,
     RemotesSettledShape,
     RosterIsShape,

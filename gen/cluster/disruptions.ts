@@ -827,7 +827,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'fb0e562f757fa78f24ddf743ec36108abb980695d2bc8590dc92fa235e9216cb',
+  hash: '1e44e08d4609822a5c83f02b76fd3d381bcda653c39437e8c8ce365baece4123',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '9def2fccf02e9f3bc8aedbc2328dd03fc352e039a445ba762a40d18febb5d109',
+  hash: '31be769a973e8c905e5279f1eb564549db460628edcb32244f09bc7c469af688',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -467,7 +467,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '12fb2ea85d62dc737c1c8bbc40ddfc5c4a78a55725826692a3ae324d99c8c896',
+  hash: 'e06193861e01eebd77fdf8f1851c7049af490cd11417edf817f36faa7dd8df78',
   config: settings.fields,
   phases: [],
   state: rules.state,

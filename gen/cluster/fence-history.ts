@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '043ea9ef4df77b676c064d874726348d99b995ef597ea21231ef137ca609295e',
+  hash: '55d66496243be3bd2b7484ad7e151d46eb89daa9a579c623aeb620d777b6a9b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,6 +5,7 @@ import {
   alter,
   among,
   append,
+  emptyMap,
   emptySet,
   first,
   get,
@@ -20,6 +21,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { instanceOf } from '../cluster/cleanup.ts'
 import { type Limits, isBannedFrom, isProbedOn, limitsOf } from '../cluster/gate/limits.ts'
 import {
   type GateMemory,
@@ -47,9 +49,11 @@ import {
   JobShape,
   historyOf,
   isConfigured,
+  jobFor,
   nodeHistoryOf,
 } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
+import { mustProbeFirst } from '../cluster/rejoining.ts'
 import { dependents } from '../cluster/ticket-loss.ts'
 import type { History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
 import type { Opposites } from '../policy/constraints/unowned.ts'
@@ -94,7 +98,7 @@ const { int, itemAt, max, valueAt } = partialOps(file)
 /**
  * What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
  * period, and have stopped everything that the configuration bans from them. A ring before `rolesProtocol` has no `roles`.
- * (spec/cluster/gate.mu:33)
+ * (spec/cluster/gate.mu:35)
  */
 export type GateView = Rec & {
   readonly cluster: Cluster
@@ -104,7 +108,7 @@ export type GateView = Rec & {
   readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> | null
 }
 
-/** spec/cluster/gate.mu:41 */
+/** spec/cluster/gate.mu:43 */
 export type Refusal =
   | Rec & { readonly kind: 'NotConfigured' }
   | Rec & { readonly kind: 'NotMigratable' }
@@ -117,8 +121,9 @@ export type Refusal =
   | Rec & { readonly kind: 'TicketIsGranted'; readonly ticket: string }
   | Rec & { readonly kind: 'OppositeMayBeActive'; readonly resource: string }
   | Rec & { readonly kind: 'MayBeActiveOn'; readonly nodes: SortedSet<NodeId> }
+  | Rec & { readonly kind: 'ActiveWhileIsolated' }
 
-/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:55) */
+/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:59) */
 export type ActivationRefused = Rec & {
   readonly kind: 'ActivationRefused'
   readonly node: NodeId
@@ -128,7 +133,7 @@ export type ActivationRefused = Rec & {
 
 /**
  * The scheduler takes a resource for stopped, but the gate does not. The site therefore does not report that it has vacated the ticket.
- * (spec/cluster/gate.mu:57)
+ * (spec/cluster/gate.mu:61)
  */
 export type TicketHeldBack = Rec & {
   readonly kind: 'TicketHeldBack'
@@ -171,6 +176,7 @@ export const RefusalShape: EnumShape = {
     { name: 'TicketIsGranted', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
     { name: 'OppositeMayBeActive', fields: [{ name: 'resource', shape: { kind: 'text' } }] },
     { name: 'MayBeActiveOn', fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }] },
+    { name: 'ActiveWhileIsolated', fields: [] },
   ],
 }
 
@@ -209,14 +215,14 @@ const WithoutQuorum$ = maker<Refusal>('kind')
 const OppositeMayBeActive$ = maker<Refusal>('kind', 'resource')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 
-/** spec/cluster/gate.mu:59 */
+/** spec/cluster/gate.mu:63 */
 export function isActivation(job: Job): boolean {
   return among<string>(job.task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
 }
 
 /**
  * Why `node` must not run an activation. `target` is where the resource would become active, which is `node` except for `migrate_to`.
- * (spec/cluster/gate.mu:62)
+ * (spec/cluster/gate.mu:66)
  */
 export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId): Refusal | null {
   const cib = view.cluster.cib
@@ -229,7 +235,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const limits = limitsOf(cib, job.name)
   const role: number = job.task === taskPromote ? promoted : started
-  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '72:42') === 0) {
+  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '76:42') === 0) {
     return NotConfigured$({ kind: 'NotConfigured' })
   }
   if (job.task === taskMigrateTo && (!has(migratable(cib), job.name) || size(limits.tickets) !== 0)) {
@@ -245,7 +251,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   const rediscovers = view.roles !== null &&
     job.task === taskStart &&
     isUnknown(historyAt(view, job, here)) &&
-    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '87:44'), '87:34'))
+    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '91:44'), '91:34'))
   if (present > role && !rediscovers || present === stopped && job.task !== taskStart) {
     return WrongRole$({ kind: 'WrongRole' })
   }
@@ -273,7 +279,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const countsOffline = limits.isCounted && limits.fencing && !recovering
   const nodes = setOf<NodeId>(
-    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '113:65')) || countsOffline).map(
+    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '117:65')) || countsOffline).map(
       ([n, h]) => n
     ),
   )
@@ -281,7 +287,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   if (name2 !== null) {
     return OppositeMayBeActive$({ kind: 'OppositeMayBeActive', resource: name2 })
   } else {}
-  if (valueAt(limits.most, role, '117:6') >= int(size(view.cluster.hosts) * size(numbers), '117:27')) {
+  if (valueAt(limits.most, role, '121:6') >= int(size(view.cluster.hosts) * size(numbers), '121:27')) {
     return null
   }
   const others = without(
@@ -293,30 +299,50 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
     s2 => !others.items.some(t3 => t3.number === s2.number && isMigratingTo(view, job, s2, t3.node)),
   )
   const most: number = recovering
-    ? Math.min(size(held), valueAt(limits.most, role, '121:49'))
-    : valueAt(limits.most, role, '121:73')
+    ? Math.min(size(held), valueAt(limits.most, role, '125:49'))
+    : valueAt(limits.most, role, '125:73')
   return size(rivals) >= most
     ? MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>(rivals.items.map(s3 => s3.node)) })
     : null
 }
 
 /**
+ * Unfencing gives the storage back to all that runs on an isolated node. This is the stop of an instance that may still be active
+ * there, because its probe or its stop has failed. (spec/cluster/gate.mu:131)
+ */
+export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null {
+  const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '132:50'), '132:27'))
+  if (!mustProbeFirst(own)) {
+    return null
+  }
+  return first(
+    new List<Job>(
+      own.histories.items.filter(
+        h => roleIn(recordOf(view.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(), node, instanceOf(h))) >
+          stopped &&
+          h.outcomes.items.some(o => isActionEntry(o) && showsFailure(o))
+      ).map(h => jobFor(h, taskStop, 0)),
+    ),
+  )
+}
+
+/**
  * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
- * (spec/cluster/gate.mu:126)
+ * (spec/cluster/gate.mu:145)
  */
 export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
-  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '127:38'), '127:15')
+  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '146:38'), '146:15')
   return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
 }
 
-/** spec/cluster/gate.mu:131 */
+/** spec/cluster/gate.mu:150 */
 export function constrains(t: Ticket, role: number): boolean {
   return t.role !== promoted || role === promoted
 }
 
 /**
  * The resources that may be active, and that need the absence of one of this resource's tickets, or the reverse.
- * (spec/cluster/gate.mu:134)
+ * (spec/cluster/gate.mu:153)
  */
 export function activeOpposites(
   view: GateView,
@@ -338,7 +364,7 @@ export function activeOpposites(
   return names
 }
 
-/** spec/cluster/gate.mu:150 */
+/** spec/cluster/gate.mu:169 */
 export function possibleHolders(
   view: GateView,
   limits: Limits,
@@ -355,10 +381,10 @@ export function possibleHolders(
   return all
 }
 
-/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:167) */
+/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:186) */
 export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
-  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '168:37'), '168:14')
-  const anyRole: number = valueAt(limits.most, promoted, '169:20') > 0 ? promoted : started
+  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '187:37'), '187:14')
+  const anyRole: number = valueAt(limits.most, promoted, '188:20') > 0 ? promoted : started
   if (isUnaccountedFor(view.cluster.cib, node) && !(has(view.excused, slot.node) && isBannedFrom(limits, node))) {
     return anyRole
   }
@@ -384,28 +410,28 @@ export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Sl
   return isTrusted ? stopped : Math.min(anyRole, inferredRoleAt(node, history, limits, least2))
 }
 
-/** spec/cluster/gate.mu:191 */
+/** spec/cluster/gate.mu:210 */
 export function isUnknown(history: History): boolean {
   return history.cleanedUp || size(history.outcomes) === 0
 }
 
-/** spec/cluster/gate.mu:192 */
+/** spec/cluster/gate.mu:211 */
 export function historyAt(view: GateView, job: Job, slot: Slot): History {
   return historyOf(
-    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '193:50'), '193:27')),
+    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '212:50'), '212:27')),
     alter(job, { number: slot.number }),
   )
 }
 
-/** spec/cluster/gate.mu:194 */
+/** spec/cluster/gate.mu:213 */
 export function entriesAt(view: GateView, job: Job, slot: Slot): List<Outcome> {
   return historyAt(view, job, slot).outcomes
 }
 
-/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:197) */
+/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:216) */
 export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
   const entries = entriesAt(view, job, source)
-  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '199:42'), '199:19').name
+  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '218:42'), '218:19').name
   return pendingMigrationTarget(entries) === name2 ||
     given(
       lastAction(entries),
@@ -413,7 +439,7 @@ export function isMigratingTo(view: GateView, job: Job, source: Slot, target: No
     )
 }
 
-/** spec/cluster/gate.mu:207 */
+/** spec/cluster/gate.mu:226 */
 export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean {
   return keysOf(view.cluster.hosts).items.some(
     n => isMigratingTo(view, job, Slot$({ node: n, number: job.number }), target)
@@ -422,7 +448,7 @@ export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean 
 
 /**
  * Such a ring infers the role from the history, as its older members do. `GateInfers` (cluster/models/gate-roles) shows that the result can
- * be too low. (spec/cluster/gate.mu:214)
+ * be too low. (spec/cluster/gate.mu:233)
  */
 export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits, least2: number): number {
   const wasDemoted = !limits.fencesAfterStop &&
@@ -430,12 +456,12 @@ export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits
   const roles = new List<number>(
     history.outcomes.items.map(o => highestRoleAfter(o, has(limits.ignoredFailures, o.task), wasDemoted)),
   )
-  return max(append(roles, least2), '218:10')
+  return max(append(roles, least2), '237:10')
 }
 
 /**
  * The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
- * (spec/cluster/gate.mu:222)
+ * (spec/cluster/gate.mu:241)
  */
 export function highestRoleAfter(o: Outcome, ignored: boolean, wasDemoted: boolean): number {
   const seen = Math.max(stopped, roleShownBy(o.code))

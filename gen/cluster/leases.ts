@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '9eb4e879a39703b95c3b97e11af9673b05ce5a3a533492f511d7b7b41bb8779d',
+  hash: '258bc7592c500e3b5407d5aff9290888b25995ca735b59674349b029e0bdb0eb',
   config: settings.fields,
   phases: [],
   state: rules.state,

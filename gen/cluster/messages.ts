@@ -19,6 +19,7 @@ import { type Edit, type EditLog, EditLogShape, EditShape } from '../cluster/edi
 import { type FenceEvent, FenceEventShape } from '../cluster/fence-events.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import { type Request, RequestShape, type SwitchOn, SwitchOnShape } from '../cluster/fencer.ts'
+import { type RoleReport, RoleReportShape } from '../cluster/gate/role-reports.ts'
 import { type Naming, NamingShape } from '../cluster/identity.ts'
 import { type Snapshot, SnapshotShape } from '../cluster/nodelist.ts'
 import { type Ending, EndingShape, type Job, JobShape, type Own, OwnShape } from '../cluster/outcomes.ts'
@@ -54,17 +55,17 @@ const { itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * A sequence number in the total order: a ring, and the number of events counted on it so far.
- * (spec/cluster/messages.mu:29)
+ * (spec/cluster/messages.mu:30)
  */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
- * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:33)
+ * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:34)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:35) */
+/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:36) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
@@ -74,7 +75,7 @@ export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
  * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
  * - `defined`: for each resource, the revision at which its parameters last changed.
  * - `imported`: the revision that was taken over from a release that stored no lineage.
- * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:43)
+ * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:44)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -87,7 +88,7 @@ export type Configuration = Rec & {
 
 /**
  * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
- * (spec/cluster/messages.mu:52)
+ * (spec/cluster/messages.mu:53)
  */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
@@ -104,7 +105,7 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
  * - `rebooting`: the nodes for which the sender has called a device to reboot them, and the ring of each call (see `controller/reboots`).
  * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
  * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
- * (spec/cluster/messages.mu:66)
+ * (spec/cluster/messages.mu:67)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -122,14 +123,25 @@ export type Report = Rec & {
 
 /**
  * A resource is locked to `node` (see `cluster/shutdown-locks`). `since` is the cluster's time, once that has been read.
- * (spec/cluster/messages.mu:85)
+ * (spec/cluster/messages.mu:86)
  */
 export type ShutdownLock = Rec & { readonly node: NodeId; readonly since: number | null }
 
-/** The cluster's time and the locks by resource, as a member last knew them. (spec/cluster/messages.mu:87) */
+/** The cluster's time and the locks by resource, as a member last knew them. (spec/cluster/messages.mu:88) */
 export type Carryover = Rec & { readonly time: LocalTime | null; readonly locks: SortedMap<string, ShutdownLock> }
 
-/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:90) */
+/**
+ * An operator states that a resource has at most this role on a node. `number` selects one instance of a globally unique clone.
+ * (spec/cluster/messages.mu:91)
+ */
+export type RoleConfirmation = Rec & {
+  readonly resource: string
+  readonly number: number | null
+  readonly node: NodeId
+  readonly role: number
+}
+
+/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:94) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -148,10 +160,11 @@ export type Order =
   | Rec & { readonly kind: 'FenceAtOnce'; readonly node: NodeId; readonly action: string }
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
+  | Rec & { readonly kind: 'ConfirmRole'; readonly confirmation: RoleConfirmation }
 
 /**
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
- * was sent on an earlier ring. (spec/cluster/messages.mu:119)
+ * was sent on an earlier ring. (spec/cluster/messages.mu:133)
  */
 export type CibWord =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
@@ -258,33 +271,34 @@ export type CibWord =
   | Rec & { readonly kind: 'PlanDigest'; readonly ring: Ring; readonly digest: string }
   | Rec & { readonly kind: 'NeverQuorate'; readonly ring: Ring }
   | Rec & { readonly kind: 'Proposal'; readonly node: NodeId; readonly job: Job }
+  | Rec & { readonly kind: 'RolesKnown'; readonly ring: Ring; readonly report: RoleReport }
 
-/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:241) */
+/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:257) */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:243) */
+/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:259) */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
  * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
- * (spec/cluster/messages.mu:247)
+ * (spec/cluster/messages.mu:263)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** The result of `RunAgent`. (spec/cluster/messages.mu:249) */
+/** The result of `RunAgent`. (spec/cluster/messages.mu:265) */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
 /**
  * Comes before the `AgentExited` of a stop whose agent asks for settling stops.
- * (spec/cluster/messages.mu:251)
+ * (spec/cluster/messages.mu:267)
  */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
  * other parameters than the stored CIB has.
- * `sameBoot`: the machine has not been reset since. (spec/cluster/messages.mu:255)
+ * `sameBoot`: the machine has not been reset since. (spec/cluster/messages.mu:271)
  */
 export type Inherited = Rec & {
   readonly kind: 'Inherited'
@@ -294,11 +308,11 @@ export type Inherited = Rec & {
 
 /**
  * Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
- * (spec/cluster/messages.mu:257)
+ * (spec/cluster/messages.mu:273)
  */
 export type CompareParameters = Rec & { readonly kind: 'CompareParameters'; readonly job: Job }
 
-/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:259) */
+/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:275) */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly job: Job
@@ -308,58 +322,58 @@ export type ParametersCompared = Rec & {
 /**
  * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
  * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
- * (spec/cluster/messages.mu:262)
+ * (spec/cluster/messages.mu:278)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
 /**
  * The answer to `SubmitRequest`. `done` means that all members have applied the request.
- * (spec/cluster/messages.mu:264)
+ * (spec/cluster/messages.mu:280)
  */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** Withdraws an unanswered request. (spec/cluster/messages.mu:266) */
+/** Withdraws an unanswered request. (spec/cluster/messages.mu:282) */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:268) */
+/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:284) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
-/** Asks the runtime for the local time. `ClockRead` is the answer. (spec/cluster/messages.mu:270) */
+/** Asks the runtime for the local time. `ClockRead` is the answer. (spec/cluster/messages.mu:286) */
 export type ReadClock = Rec & { readonly kind: 'ReadClock' }
 
-/** spec/cluster/messages.mu:271 */
+/** spec/cluster/messages.mu:287 */
 export type ClockRead = Rec & { readonly kind: 'ClockRead'; readonly reading: LocalTime }
 
-/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:274) */
+/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:290) */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:276) */
+/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:292) */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** `node` has computed another plan than this member. (spec/cluster/messages.mu:278) */
+/** `node` has computed another plan than this member. (spec/cluster/messages.mu:294) */
 export type PlansDiffer = Rec & { readonly kind: 'PlansDiffer'; readonly node: NodeId }
 
 /**
  * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
- * (spec/cluster/messages.mu:280)
+ * (spec/cluster/messages.mu:296)
  */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
-/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:283) */
+/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:299) */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:285) */
+/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:301) */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
 /**
  * From replication, before `Synchronized`: the new ring uses this version of the protocol.
- * (spec/cluster/messages.mu:287)
+ * (spec/cluster/messages.mu:303)
  */
 export type ProtocolAgreed = Rec & { readonly kind: 'ProtocolAgreed'; readonly protocol: number }
 
 /**
  * From replication, before `Synchronized`: the stored state was of another cluster. If this daemon was `established` in that one, what
- * it knows of the other machines still holds. (spec/cluster/messages.mu:290)
+ * it knows of the other machines still holds. (spec/cluster/messages.mu:306)
  */
 export type StateSetAside = Rec & {
   readonly kind: 'StateSetAside'
@@ -369,7 +383,7 @@ export type StateSetAside = Rec & {
 
 /**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster/messages.mu:293)
+ * this node's previous configuration. (spec/cluster/messages.mu:309)
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
@@ -379,29 +393,29 @@ export type Synchronized = Rec & {
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster/messages.mu:295)
+ * (spec/cluster/messages.mu:311)
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:297) */
+/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:313) */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:299) */
+/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:315) */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
 /**
  * From the leases: the granted tickets. The value is true for a ticket on standby.
- * (spec/cluster/messages.mu:301)
+ * (spec/cluster/messages.mu:317)
  */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
 /**
  * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster/messages.mu:303)
+ * (spec/cluster/messages.mu:319)
  */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
@@ -410,13 +424,13 @@ export type AttributesAre = Rec & {
 
 /**
  * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster/messages.mu:305)
+ * (spec/cluster/messages.mu:321)
  */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
- * (spec/cluster/messages.mu:307)
+ * (spec/cluster/messages.mu:323)
  */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
@@ -427,14 +441,14 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster/messages.mu:309)
+ * (spec/cluster/messages.mu:325)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
  * was computed from, at sequence number `place`, since the configuration may change again in the same step. The `deferred` actions are left
- * to a later transition. (spec/cluster/messages.mu:313)
+ * to a later transition. (spec/cluster/messages.mu:329)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -447,23 +461,23 @@ export type Planned = Rec & {
 
 /**
  * To the executor: run an operation. `action` is its index in the transition, or -1 for an operation that the controller added.
- * (spec/cluster/messages.mu:315)
+ * (spec/cluster/messages.mu:331)
  */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster/messages.mu:316 */
+/** spec/cluster/messages.mu:332 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** From the executor: the result of an operation. (spec/cluster/messages.mu:318) */
+/** From the executor: the result of an operation. (spec/cluster/messages.mu:334) */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:320) */
+/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:336) */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
  * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:324)
+ * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:340)
  */
 export type Expecting = Rec & {
   readonly kind: 'Expecting'
@@ -476,29 +490,29 @@ export type Expecting = Rec & {
 
 /**
  * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
- * (spec/cluster/messages.mu:332)
+ * (spec/cluster/messages.mu:348)
  */
 export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster/messages.mu:334)
+ * (spec/cluster/messages.mu:350)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster/messages.mu:336)
+ * (spec/cluster/messages.mu:352)
  */
 export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** A satellite has reported its whole state. (spec/cluster/messages.mu:338) */
+/** A satellite has reported its whole state. (spec/cluster/messages.mu:354) */
 export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
 
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:340) */
+/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:356) */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** The result of an operation on a satellite. (spec/cluster/messages.mu:342) */
+/** The result of an operation on a satellite. (spec/cluster/messages.mu:358) */
 export type RemoteRan = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
@@ -506,18 +520,18 @@ export type RemoteRan = Rec & {
   readonly ending: Ending
 }
 
-/** A satellite wants to shut down. (spec/cluster/messages.mu:344) */
+/** A satellite wants to shut down. (spec/cluster/messages.mu:360) */
 export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
 /**
  * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster/messages.mu:346)
+ * (spec/cluster/messages.mu:362)
  */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster/messages.mu:348)
+ * (spec/cluster/messages.mu:364)
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
@@ -610,6 +624,18 @@ export const CarryoverShape: RecordShape = {
   ],
 }
 
+export const RoleConfirmationShape: RecordShape = {
+  kind: 'record',
+  name: 'RoleConfirmation',
+  tag: false,
+  fields: [
+    { name: 'resource', shape: { kind: 'text' } },
+    { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'role', shape: { kind: 'int' } },
+  ],
+}
+
 export const OrderShape: EnumShape = {
   kind: 'enum',
   name: 'Order',
@@ -655,6 +681,7 @@ export const OrderShape: EnumShape = {
     },
     { name: 'Retire', fields: [] },
     { name: 'Barrier', fields: [] },
+    { name: 'ConfirmRole', fields: [{ name: 'confirmation', shape: RoleConfirmationShape }] },
   ],
 }
 
@@ -865,6 +892,7 @@ export const CibWordShape: EnumShape = {
     { name: 'PlanDigest', fields: [{ name: 'ring', shape: RingShape }, { name: 'digest', shape: { kind: 'text' } }] },
     { name: 'NeverQuorate', fields: [{ name: 'ring', shape: RingShape }] },
     { name: 'Proposal', fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'job', shape: JobShape }] },
+    { name: 'RolesKnown', fields: [{ name: 'ring', shape: RingShape }, { name: 'report', shape: RoleReportShape }] },
   ],
 }
 
@@ -1207,7 +1235,7 @@ export const shutdownBarrierId: number = 0
 
 /**
  * The members whose daemon has started since another member called a device to reboot them.
- * (spec/cluster/messages.mu:81)
+ * (spec/cluster/messages.mu:82)
  */
 export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
   return setOf<NodeId>(
@@ -1217,41 +1245,53 @@ export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSe
   )
 }
 
-/** spec/cluster/messages.mu:350 */
+/**
+ * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
+ * (spec/cluster/messages.mu:124)
+ */
+export function isPerishable(order: Order): boolean {
+  return order.kind === 'LeaseTicket' ||
+    order.kind === 'ConfirmFenced' ||
+    order.kind === 'ConfirmRole' ||
+    order.kind === 'Fence' ||
+    order.kind === 'FenceAtOnce'
+}
+
+/** spec/cluster/messages.mu:366 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '350:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '366:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster/messages.mu:351 */
+/** spec/cluster/messages.mu:367 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** spec/cluster/messages.mu:352 */
+/** spec/cluster/messages.mu:368 */
 export function mappingOf(cluster: Cluster): Seating {
   return Seating$({ nodes: cluster.cib.nodes, hosts: cluster.hosts })
 }
 
-/** spec/cluster/messages.mu:353 */
+/** spec/cluster/messages.mu:369 */
 export function withMapping(cluster: Cluster, now: Seating): Cluster {
   return alter(cluster, { hosts: now.hosts, cib: alter(cluster.cib, { nodes: now.nodes }) })
 }
 
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:357) */
+/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:373) */
 export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** A boolean as the value of an attribute. (spec/cluster/messages.mu:363) */
+/** A boolean as the value of an attribute. (spec/cluster/messages.mu:379) */
 export function booleanValue(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:367) */
+/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:383) */
 export function withTransientAttributes(
   given2: Cluster,
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -1263,8 +1303,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '370:44'), valueAt(written, n, '370:64')),
-          '370:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '386:44'), valueAt(written, n, '386:64')),
+          '386:5',
         ),
       }),
     })

@@ -29,6 +29,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { isActionEntry, lastAction, mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
+  type Ending,
   type Job,
   type Own,
   awaitsReload,
@@ -94,7 +95,7 @@ const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:309)
+ * (spec/cluster/migration.mu:316)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -112,14 +113,14 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:29 */
+/** spec/cluster/migration.mu:30 */
 export function allows(blocks: List<Block>): boolean {
   return blocks.items.some(b => boolValue(b.values, 'allow-migrate', false))
 }
 
 /**
  * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
- * (spec/cluster/migration.mu:32)
+ * (spec/cluster/migration.mu:33)
  */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
@@ -128,13 +129,13 @@ export function migratable(cib: Cib): SortedSet<string> {
   }
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '38:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '38:97').meta)))
-    ).map(e => itemAt(cib.resources, e, '36:5').name),
+      e => itemAt(cib.resources, e, '39:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '39:97').meta)))
+    ).map(e => itemAt(cib.resources, e, '37:5').name),
   )
 }
 
-/** spec/cluster/migration.mu:42 */
+/** spec/cluster/migration.mu:43 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -146,7 +147,7 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
 
 /**
  * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
- * (spec/cluster/migration.mu:48)
+ * (spec/cluster/migration.mu:49)
  */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
@@ -154,19 +155,19 @@ export function isReprobe(step: Step): boolean {
 
 /**
  * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
- * (spec/cluster/migration.mu:51)
+ * (spec/cluster/migration.mu:52)
  */
 export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
-      h => itemAt(work.hosts, h, '54:7').unclean &&
+      h => itemAt(work.hosts, h, '55:7').unclean &&
         !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
 
 /**
  * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
- * successors are dropped instead. (spec/cluster/migration.mu:58)
+ * successors are dropped instead. (spec/cluster/migration.mu:59)
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
@@ -192,12 +193,12 @@ export function withReprobes(
   )
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
-      r => has(doubted, itemAt(work.resources, r, '71:11').name) && !itemAt(work.resources, r, '71:53').removed
+      r => has(doubted, itemAt(work.resources, r, '72:11').name) && !itemAt(work.resources, r, '72:53').removed
     ).map(r => jobOf(work, r, taskMonitor, monitorKey(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '75:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '76:12')
   for (const probe of probes.items) {
     const own = get(byName, probe.name) ?? emptySet<number>()
     const ahead = keepPairs(keepKeys(early, own), (i, s3) => probedResource(s3) !== null || taskOf(s3) === taskStop)
@@ -217,31 +218,40 @@ export function withReprobes(
           steps = put(
             steps,
             a,
-            alter(valueAt(steps, a, '89:38'), { after: union(valueAt(steps, a, '89:56').after, setOf<number>([id3])) }),
+            alter(valueAt(steps, a, '90:38'), { after: union(valueAt(steps, a, '90:56').after, setOf<number>([id3])) }),
           )
         }
-        id3 = int(id3 + 1, '90:15')
+        id3 = int(id3 + 1, '91:15')
       }
     }
   }
   return steps
 }
 
+/** Whether the last action was a probe that failed with the same result. (spec/cluster/migration.mu:99) */
+export function repeatsFailedProbe(previous: Outcome | null, ending: Ending): boolean {
+  if (previous !== null) return previous.task === taskMonitor &&
+    showsFailure(previous) &&
+    previous.status === ending.status &&
+    previous.code === ending.code
+  return false
+}
+
 /**
  * Adds an `expect` step before each `migrate_to`. It has the action, and therefore the parameters, of the `migrate_from`.
- * (spec/cluster/migration.mu:98)
+ * (spec/cluster/migration.mu:105)
  */
 export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
-  let id: number = int((last(keysOf(given2)) ?? 0) + 1, '100:12')
+  let id: number = int((last(keysOf(given2)) ?? 0) + 1, '107:12')
   const arriving = mapOf<number | null, Step>(
     given2.values.filter(s => taskOf(s) === taskMigrateFrom).map(
-      s => [itemAt(work.actions, s.action, '101:20').resource, s] as const
+      s => [itemAt(work.actions, s.action, '108:20').resource, s] as const
     ),
   )
   for (const [departure, s2] of pairs(given2)) {
     const arrival = taskOf(s2) === taskMigrateTo
-      ? get(arriving, itemAt(work.actions, s2.action, '103:68').resource)
+      ? get(arriving, itemAt(work.actions, s2.action, '110:68').resource)
       : null
     if (arrival !== null) {
       const it = arrival.deed
@@ -255,8 +265,8 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
             after: s2.after,
           }),
         )
-        steps = put(steps, departure, alter(valueAt(steps, departure, '107:9'), { after: setOf<number>([id]) }))
-        id = int(id + 1, '108:15')
+        steps = put(steps, departure, alter(valueAt(steps, departure, '114:9'), { after: setOf<number>([id]) }))
+        id = int(id + 1, '115:15')
       } else {}
     } else {}
   }
@@ -265,7 +275,7 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
 
 /**
  * Makes the stop on the target of an interrupted migration wait for fencing. The resource could otherwise arrive after that stop, when
- * the target has dropped its record. (spec/cluster/migration.mu:117)
+ * the target has dropped its record. (spec/cluster/migration.mu:124)
  */
 export function withTargetsStoppedLast(
   steps: SortedMap<number, Step>,
@@ -287,14 +297,14 @@ export function withTargetsStoppedLast(
       it =>
         it.kind === 'Runs' && (it.job.task === taskStop &&
           has(doubted, it.job.name) &&
-          !mayRun(outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '124:49')), it.job)))
+          !mayRun(outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '131:49')), it.job)))
           ? alter(s2, { after: union(s2.after, fencing) })
           : s2,
     ),
   )
 }
 
-/** spec/cluster/migration.mu:131 */
+/** spec/cluster/migration.mu:138 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -310,20 +320,20 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:141)
+ * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:148)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '142:10').online || itemAt(work.hosts, host, '142:37').unclean) {
+  if (!itemAt(work.hosts, host, '149:10').online || itemAt(work.hosts, host, '149:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '143:43')), probe)
+  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '150:43')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
  * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
  * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
- * (spec/cluster/migration.mu:149)
+ * (spec/cluster/migration.mu:156)
  */
 export function isArriving(work: Work_, host: number, probe: Job): boolean {
   return work.resources.items.some(
@@ -334,7 +344,7 @@ export function isArriving(work: Work_, host: number, probe: Job): boolean {
 /**
  * The steps that continue a migration after one of its halves has succeeded: `migrate_from`, and then the stop on the source. They run even
  * after an abort, which must not leave the resource paused. Until that stop, the scheduler would neither migrate nor reload it.
- * (spec/cluster/migration.mu:158)
+ * (spec/cluster/migration.mu:165)
  */
 export function continuations(steps: SortedMap<number, Step>, job: Job, source: number | null): SortedSet<number> {
   return job.task === taskMigrateTo
@@ -342,7 +352,7 @@ export function continuations(steps: SortedMap<number, Step>, job: Job, source: 
     : setOf<number>(pairs(steps).filter(([id, s]) => stopsOn(s, job, source)).map(([id, s]) => id))
 }
 
-/** spec/cluster/migration.mu:160 */
+/** spec/cluster/migration.mu:167 */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(([id, s]) => taskOf(s) === taskMigrateFrom && concerns(s, setOf<string>([job.name]))).map(
@@ -351,7 +361,7 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
   )
 }
 
-/** spec/cluster/migration.mu:162 */
+/** spec/cluster/migration.mu:169 */
 export function stopsOn(step: Step, job: Job, host: number | null): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -364,17 +374,17 @@ export function stopsOn(step: Step, job: Job, host: number | null): boolean {
 /**
  * Whether a step stops a resource on the source of a migration that an earlier transition has completed. The scheduler neither reloads
  * nor migrates the resource in that graph, so another one has to follow. `MigrationReloadsAborted` checks that.
- * (spec/cluster/migration.mu:169)
+ * (spec/cluster/migration.mu:176)
  */
 export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
   return steps.values.some(
-    s => taskOf(s) === taskStop && s.action >= 0 && itemAt(work.actions, s.action, '170:69').aborts
+    s => taskOf(s) === taskStop && s.action >= 0 && itemAt(work.actions, s.action, '177:69').aborts
   )
 }
 
 /**
  * The same if the source is fenced, or if a stop ends a failed migration. The scheduler may count that as two instances of a clone.
- * (spec/cluster/migration.mu:173)
+ * (spec/cluster/migration.mu:180)
  */
 export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
   return steps.values.some(
@@ -384,7 +394,7 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_)
         it.kind === 'Fences'
           ? it.action !== 'on' && work.resources.items.some(r => includes(r.dangling, it.host))
           : it.kind === 'Runs' && it.job.task === taskStop
-              ? outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '178:46')), it.job).items.some(
+              ? outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '185:46')), it.job).items.some(
                   o => isActionEntry(o) && o.target !== null && showsFailure(o)
                 )
               : false,
@@ -396,7 +406,7 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_)
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
  * Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:187)
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:194)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -419,20 +429,20 @@ export function withSafeMigrations(cib: Cib): Cib {
 
 /**
  * The scheduler would migrate a promoted instance without waiting for its demotion. Pacemaker supports no such migration either.
- * (spec/cluster/migration.mu:199)
+ * (spec/cluster/migration.mu:206)
  */
 export function withoutPromotableMigrations(cib: Cib): Cib {
   const names = migratable(cib)
   const barred = setOf<string>(
     (size(names) === 0 ? List.of<number>() : indices(cib.resources)).items.filter(
-      e => has(names, itemAt(cib.resources, e, '204:11').name) &&
-        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '204:83'), '204:69'))
-    ).map(e => itemAt(cib.resources, e, '202:5').name),
+      e => has(names, itemAt(cib.resources, e, '211:11').name) &&
+        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '211:83'), '211:69'))
+    ).map(e => itemAt(cib.resources, e, '209:5').name),
   )
   return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
 }
 
-/** spec/cluster/migration.mu:208 */
+/** spec/cluster/migration.mu:215 */
 export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
   return entry.sort === 'Clone' &&
     concat(entry.meta, cib.resourceDefaults).items.some(b => boolValue(b.values, 'promotable', false))
@@ -440,24 +450,24 @@ export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
 
 /**
  * A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
- * in doubt therefore count as stops. (spec/cluster/migration.mu:213)
+ * in doubt therefore count as stops. (spec/cluster/migration.mu:220)
  */
 export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
   const names = migratable(cib2)
   for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
-    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '216:29'))
+    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '223:29'))
     for (const i2 of indices(own.histories).items.filter(
-      i => has(names, itemAt(own.histories, i, '220:13').name) &&
-        itemAt(own.histories, i, '220:60').outcomes.items.some(o => o.latest)
+      i => has(names, itemAt(own.histories, i, '227:13').name) &&
+        itemAt(own.histories, i, '227:60').outcomes.items.some(o => o.latest)
     )) {
       own = alter(own, {
         histories: replaceAt(
           own.histories,
           i2,
-          alter(itemAt(own.histories, i2, '222:7'), {
+          alter(itemAt(own.histories, i2, '229:7'), {
             outcomes: new List<Outcome>(
-              itemAt(own.histories, i2, '226:18').outcomes.items.map(
+              itemAt(own.histories, i2, '233:18').outcomes.items.map(
                 o2 => isActionEntry(o2) &&
                   o2.task === taskMonitor &&
                   o2.status === statusDone &&
@@ -467,11 +477,11 @@ export function withReprobesAsStops(cib: Cib): Cib {
               ),
             ),
           }),
-          '222:7',
+          '229:7',
         ),
       })
       cib2 = alter(cib2, {
-        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '228:39'), own), '228:7'),
+        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '235:39'), own), '235:7'),
       })
     }
   }
@@ -482,12 +492,12 @@ export function withReprobesAsStops(cib: Cib): Cib {
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:236)
+ * (spec/cluster/migration.mu:243)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '238:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '245:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -504,8 +514,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '248:39'), alter(own, { histories })),
-          '248:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '255:39'), alter(own, { histories })),
+          '255:7',
         ),
       })
     }
@@ -513,7 +523,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:252 */
+/** spec/cluster/migration.mu:259 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -526,7 +536,7 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:260 */
+/** spec/cluster/migration.mu:267 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
   if (o !== null) return o.task === taskMigrateTo || o.task === taskMigrateFrom && showsFailure(o)
@@ -535,7 +545,7 @@ export function endsInMigration(history: History): boolean {
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:266)
+ * (spec/cluster/migration.mu:273)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -556,21 +566,21 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:282)
+ * (spec/cluster/migration.mu:289)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '287:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '294:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '285:20').resource ?? 0, '285:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '292:20').resource ?? 0, '292:5').name),
   )
 }
 
 /**
  * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:292)
+ * (spec/cluster/migration.mu:299)
  */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = runScheduler(cib)
@@ -578,7 +588,7 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
   return size(barred) === 0 ? transition : runScheduler(withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:298 */
+/** spec/cluster/migration.mu:305 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -593,26 +603,26 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:312) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:319) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), taskMigrateTo, taskMigrateFrom)).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '314:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '321:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:318 */
+/** spec/cluster/migration.mu:325 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '320:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '321:24').place ?? 0, '321:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '327:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '328:24').place ?? 0, '328:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:325)
+ * (spec/cluster/migration.mu:332)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const source = first(

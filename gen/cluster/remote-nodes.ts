@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '3fd3101e4f4ce7216f12ce15ce0067a5df384684a113c5f1e27bd23cdb85ae4d',
+  hash: '38da78253fd7865b1fc0c20c3f4fc60ce7c42182cbd85d72badd24d0b0617842',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -95,6 +95,7 @@ import {
   type Withdraw,
   WithdrawShape,
   booleanValue,
+  isPerishable,
   mappingOf,
   ringNodesOf,
   satellitesOf,
@@ -231,25 +232,25 @@ const { int, itemAt, max, maxOf, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:44)
+ * them. (spec/cluster/replication.mu:45)
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:48) */
+/** From the store, at startup. (spec/cluster/replication.mu:49) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:50) */
+/** To the store. (spec/cluster/replication.mu:51) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:52)
+ * (spec/cluster/replication.mu:53)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:55)
+ * (spec/cluster/replication.mu:56)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
@@ -261,7 +262,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:86)
+ * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:87)
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -273,7 +274,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:96) */
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:97) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean; readonly protocol: number }
 
 export const StoredShape: RecordShape = {
@@ -397,32 +398,34 @@ const Acknowledged$ = maker<Acknowledged>('kind', 'revision')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
 const Provenance$ = maker<Provenance>('cluster', 'holding', 'fit', 'firstCib', 'nodes')
 
+export { isPerishable } from '../cluster/messages.ts'
+
 export const mostDiscarded: number = 8
 
 /**
  * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:58)
+ * (spec/cluster/replication.mu:59)
  */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:59 */
+/** spec/cluster/replication.mu:60 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:99) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:100) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '102:13')
+    const h = valueAt(cluster.hosts, n, '103:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '103:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '104:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -430,10 +433,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '104:84').permanent,
+              itemAt(cluster.cib.nodes, h, '105:84').permanent,
             ),
           }),
-          '103:5',
+          '104:5',
         ),
       }),
     })
@@ -441,16 +444,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:110) */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:111) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '114:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '115:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:118) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:119) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -458,7 +461,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:126) */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:127) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -470,18 +473,7 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   return patched(cluster, source2, compiled)
 }
 
-/**
- * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/replication.mu:133)
- */
-export function isPerishable(order: Order): boolean {
-  return order.kind === 'LeaseTicket' ||
-    order.kind === 'ConfirmFenced' ||
-    order.kind === 'Fence' ||
-    order.kind === 'FenceAtOnce'
-}
-
-/** spec/cluster/replication.mu:136 */
+/** spec/cluster/replication.mu:133 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -531,7 +523,7 @@ function reactOfCibStore(name: string): Reaction<CibStoreWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:68 */
+/** spec/cluster/replication.mu:69 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
@@ -545,19 +537,19 @@ function onStart(x: CibStoreWork): void {
   } else {}
 }
 
-/** spec/cluster/replication.mu:73 */
+/** spec/cluster/replication.mu:74 */
 function onSaveCommitState(x: CibStoreWork, { commit }: SaveCommitState): void {
   const { state } = x
   state.recordedCommit = x.wrote(0, commit)
 }
 
-/** spec/cluster/replication.mu:74 */
+/** spec/cluster/replication.mu:75 */
 function onSaveHome(x: CibStoreWork, { home }: SaveHome): void {
   const { state } = x
   state.recordedHome = x.wrote(1, home)
 }
 
-/** spec/cluster/replication.mu:75 */
+/** spec/cluster/replication.mu:76 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
   state.stored = x.wrote(2, now)
@@ -570,9 +562,9 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 73, column: 32, text: 'recordedCommit := commit', field: 'recordedCommit' },
-  /* 1 */ { kind: 'assign', file, line: 74, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
-  /* 2 */ { kind: 'assign', file, line: 75, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 74, column: 32, text: 'recordedCommit := commit', field: 'recordedCommit' },
+  /* 1 */ { kind: 'assign', file, line: 75, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 2 */ { kind: 'assign', file, line: 76, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -588,7 +580,7 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:62)
+ * (spec/cluster/replication.mu:63)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   hears: SaveCommitState | SaveHome | SaveCib,
@@ -598,7 +590,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '1de34911f6cecb85a5fc9a6d8a657580164d92cb94c29b5732c8c01d9a62d896',
+  hash: '655c46ba80bfb2fbdd93061eb6b7f51e6c70ac9fbb0b5316ed99d99abf712b05',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -937,7 +929,7 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
   }
 }
 
-/** spec/cluster/replication.mu:190 */
+/** spec/cluster/replication.mu:187 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
   if (!x.asked(115, stored !== null)) return x.refuse(115) // no CIB is stored, so the initial one applies
@@ -948,7 +940,7 @@ function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   } else {}
 }
 
-/** spec/cluster/replication.mu:196 */
+/** spec/cluster/replication.mu:193 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
   if (!x.asked(118, size(state.loaded) === 0)) return x.refuse(118) // a stored CIB was loaded
@@ -967,12 +959,12 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:219 */
+/** spec/cluster/replication.mu:216 */
 function onTransitional(x: ReplicatorWork): void {
   x.become(120, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:220 */
+/** spec/cluster/replication.mu:217 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
   x.become(121, 'Syncing')
@@ -1000,7 +992,7 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:238 */
+/** spec/cluster/replication.mu:235 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
   if (!x.asked(130, same(ring, state.synced))) return x.refuse(130) // the input is from an earlier ring
@@ -1027,7 +1019,7 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:249 */
+/** spec/cluster/replication.mu:246 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -1047,7 +1039,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
         )
         // some members have not offered their revision yet
         if (!x.asked(137, subset(state.replicas, keysOf(state.offers)))) return x.refuse(137)
-        state.protocol = x.wrote(138, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '255:21'))
+        state.protocol = x.wrote(138, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '252:21'))
         // a member's release is too old, as `cluster/versions` reports
         if (!x.asked(139, state.protocol >= oldestProtocol)) return x.refuse(139)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
@@ -1164,7 +1156,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:301)
+ * (spec/cluster/replication.mu:298)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
@@ -1188,7 +1180,7 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:320 */
+/** spec/cluster/replication.mu:317 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
   if (!x.asked(164, !has(keysOf(state.pending), id))) return x.refuse(164) // the request is already pending
@@ -1222,13 +1214,13 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   }
 }
 
-/** spec/cluster/replication.mu:334 */
+/** spec/cluster/replication.mu:331 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
   state.pending = x.wrote(170, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:460) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:457) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
@@ -1693,7 +1685,7 @@ function preserve(x: ReplicatorWork, loser: Configuration): void {
   state.discarded = x.wrote(65, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:211) */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:208) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
   state.loaded = x.wrote(66, List.of<Configuration>(now))
@@ -1703,7 +1695,7 @@ function store(x: ReplicatorWork, now: Configuration): void {
   }
 }
 
-/** spec/cluster/replication.mu:331 */
+/** spec/cluster/replication.mu:328 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1711,15 +1703,15 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: Asked$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '332:52').order,
-      base: valueAt(state.pending, id, '332:77').base,
+      order: valueAt(state.pending, id, '329:52').order,
+      base: valueAt(state.pending, id, '329:77').base,
     }),
   }))
 }
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:337)
+ * (spec/cluster/replication.mu:334)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -1772,25 +1764,25 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (!x.asked(74, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     75,
-    put(state.pending, id, alter(valueAt(state.pending, id, '353:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '350:5'), { waiting: state.replicas })),
   )
   if (x.asked(76, !same(revision(x), before2))) {
     state.pending = x.wrote(
       77,
-      put(state.pending, id, alter(valueAt(state.pending, id, '354:31'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '351:31'), { revision: revision(x) })),
     )
   }
   if (x.asked(78, order.kind === 'Revise')) {
     state.pending = x.wrote(
       79,
-      put(state.pending, id, alter(valueAt(state.pending, id, '355:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '352:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     80,
-    put(state.pending, id, alter(valueAt(state.pending, id, '356:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '353:5'), { refused: !accepted })),
   )
-  if (x.asked(81, !accepted && !valueAt(state.pending, id, '359:29').repeated)) {
+  if (x.asked(81, !accepted && !valueAt(state.pending, id, '356:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -1801,7 +1793,7 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:367)
+ * (spec/cluster/replication.mu:364)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
@@ -1826,7 +1818,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '387:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '384:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -1837,7 +1829,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:400)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:397)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -1848,13 +1840,13 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:408) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:405) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(89, valueAt(state.pending, id, '409:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '410:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(90, put(state.pending, id, alter(valueAt(state.pending, id, '411:5'), { waiting })))
+  if (!x.asked(89, valueAt(state.pending, id, '406:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '407:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(90, put(state.pending, id, alter(valueAt(state.pending, id, '408:5'), { waiting })))
   if (x.asked(91, size(waiting) === 0)) {
     answer(x, id, true)
   }
@@ -1862,15 +1854,15 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:416)
+ * (spec/cluster/replication.mu:413)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '417:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '414:32').refused
   if (x.asked(92, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '419:11').revision
+  const made = valueAt(state.pending, id, '416:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(93, done2 && made.epoch > 0)) {
@@ -1890,7 +1882,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:431)
+ * (spec/cluster/replication.mu:428)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -1911,7 +1903,7 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:454 */
+/** spec/cluster/replication.mu:451 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(95, List.of<Configuration>())
@@ -1920,7 +1912,7 @@ function forgetConflicts(x: ReplicatorWork): void {
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:468)
+ * (spec/cluster/replication.mu:465)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -2115,38 +2107,38 @@ function newest(x: ReplicatorReading): NodeId {
   return best
 }
 
-/** spec/cluster/replication.mu:187 */
+/** spec/cluster/replication.mu:184 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '187:39')
+  return itemAt(state.loaded, 0, '184:39')
 }
 
-/** spec/cluster/replication.mu:188 */
+/** spec/cluster/replication.mu:185 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '188:29').lineage, 0, '188:29')
+  return itemAt(itemAt(state.loaded, 0, '185:29').lineage, 0, '185:29')
 }
 
-/** spec/cluster/replication.mu:298 */
+/** spec/cluster/replication.mu:295 */
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
   return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
 }
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:395)
+ * (spec/cluster/replication.mu:392)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:427 */
+/** spec/cluster/replication.mu:424 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '427:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '424:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:447)
+ * (spec/cluster/replication.mu:444)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -2241,37 +2233,37 @@ const sitesOfReplicator: readonly Site[] = [
   /* 63 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
   /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
   /* 65 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 66 */ { kind: 'assign', file, line: 212, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 67 */ { kind: 'if', file, line: 214, column: 8, text: 'phase == Accepting' },
-  /* 68 */ { kind: 'where', file, line: 342, column: 26, text: 'allowed' },
-  /* 69 */ { kind: 'where', file, line: 343, column: 41, text: 'allowed' },
-  /* 70 */ { kind: 'where', file, line: 344, column: 34, text: 'allowed' },
-  /* 71 */ { kind: 'where', file, line: 348, column: 38, text: 'not granted' },
-  /* 72 */ { kind: 'if', file, line: 349, column: 15, text: 'allowed' },
-  /* 73 */ { kind: 'if', file, line: 351, column: 8, text: 'allowed' },
-  /* 74 */ { kind: 'when', file, line: 352, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 75 */ { kind: 'assign', file, line: 353, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 76 */ { kind: 'if', file, line: 354, column: 8, text: 'revision() != before' },
-  /* 77 */ { kind: 'assign', file, line: 354, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 78 */ { kind: 'if', file, line: 355, column: 8, text: 'order is Revise(_)' },
-  /* 79 */ { kind: 'assign', file, line: 355, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 80 */ { kind: 'assign', file, line: 356, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 81 */ { kind: 'if', file, line: 359, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 82 */ { kind: 'if', file, line: 363, column: 8, text: 'not allowed' },
-  /* 83 */ { kind: 'if', file, line: 369, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 84 */ { kind: 'if', file, line: 374, column: 8, text: 'results == []' },
-  /* 85 */ { kind: 'if', file, line: 378, column: 8, text: 'edit.content == Unchanged' },
-  /* 86 */ { kind: 'if', file, line: 381, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 87 */ { kind: 'if', file, line: 384, column: 8, text: 'edit.resolves' },
-  /* 88 */ { kind: 'when', file, line: 401, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 89 */ { kind: 'when', file, line: 409, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 90 */ { kind: 'assign', file, line: 411, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 91 */ { kind: 'if', file, line: 412, column: 8, text: 'waiting == {}' },
-  /* 92 */ { kind: 'if', file, line: 418, column: 8, text: 'decided and not done' },
-  /* 93 */ { kind: 'where', file, line: 420, column: 24, text: 'done and made.epoch > 0' },
-  /* 94 */ { kind: 'assign', file, line: 423, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 95 */ { kind: 'assign', file, line: 455, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 96 */ { kind: 'assign', file, line: 456, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 66 */ { kind: 'assign', file, line: 209, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 67 */ { kind: 'if', file, line: 211, column: 8, text: 'phase == Accepting' },
+  /* 68 */ { kind: 'where', file, line: 339, column: 26, text: 'allowed' },
+  /* 69 */ { kind: 'where', file, line: 340, column: 41, text: 'allowed' },
+  /* 70 */ { kind: 'where', file, line: 341, column: 34, text: 'allowed' },
+  /* 71 */ { kind: 'where', file, line: 345, column: 38, text: 'not granted' },
+  /* 72 */ { kind: 'if', file, line: 346, column: 15, text: 'allowed' },
+  /* 73 */ { kind: 'if', file, line: 348, column: 8, text: 'allowed' },
+  /* 74 */ { kind: 'when', file, line: 349, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 75 */ { kind: 'assign', file, line: 350, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 76 */ { kind: 'if', file, line: 351, column: 8, text: 'revision() != before' },
+  /* 77 */ { kind: 'assign', file, line: 351, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 78 */ { kind: 'if', file, line: 352, column: 8, text: 'order is Revise(_)' },
+  /* 79 */ { kind: 'assign', file, line: 352, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 80 */ { kind: 'assign', file, line: 353, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 81 */ { kind: 'if', file, line: 356, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 82 */ { kind: 'if', file, line: 360, column: 8, text: 'not allowed' },
+  /* 83 */ { kind: 'if', file, line: 366, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 84 */ { kind: 'if', file, line: 371, column: 8, text: 'results == []' },
+  /* 85 */ { kind: 'if', file, line: 375, column: 8, text: 'edit.content == Unchanged' },
+  /* 86 */ { kind: 'if', file, line: 378, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 87 */ { kind: 'if', file, line: 381, column: 8, text: 'edit.resolves' },
+  /* 88 */ { kind: 'when', file, line: 398, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 89 */ { kind: 'when', file, line: 406, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 90 */ { kind: 'assign', file, line: 408, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 91 */ { kind: 'if', file, line: 409, column: 8, text: 'waiting == {}' },
+  /* 92 */ { kind: 'if', file, line: 415, column: 8, text: 'decided and not done' },
+  /* 93 */ { kind: 'where', file, line: 417, column: 24, text: 'done and made.epoch > 0' },
+  /* 94 */ { kind: 'assign', file, line: 420, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 95 */ { kind: 'assign', file, line: 452, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 96 */ { kind: 'assign', file, line: 453, column: 5, text: 'conflicts := {}', field: 'conflicts' },
   /* 97 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
   /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
   /* 99 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
@@ -2290,62 +2282,62 @@ const sitesOfReplicator: readonly Site[] = [
   /* 112 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
   /* 113 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
   /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 48, column: 57, text: 'commitState := Some(commit)', field: 'commitState' },
-  /* 115 */ { kind: 'when', file, line: 191, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 116 */ { kind: 'assign', file, line: 192, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 117 */ { kind: 'assign', file, line: 193, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 118 */ { kind: 'when', file, line: 197, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 119 */ { kind: 'assign', file, line: 198, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 120 */ { kind: 'assign', file, line: 219, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 121 */ { kind: 'assign', file, line: 221, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 122 */ { kind: 'assign', file, line: 222, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 123 */ { kind: 'assign', file, line: 223, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 124 */ { kind: 'assign', file, line: 224, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 125 */ { kind: 'assign', file, line: 225, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 126 */ { kind: 'assign', file, line: 226, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 127 */ { kind: 'assign', file, line: 227, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 128 */ { kind: 'if', file, line: 231, column: 10, text: 'isPerishable(p.order)' },
-  /* 129 */ { kind: 'assign', file, line: 234, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 130 */ { kind: 'when', file, line: 239, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 131 */ { kind: 'if', file, line: 240, column: 8, text: 'diskFull' },
-  /* 132 */ { kind: 'if', file, line: 241, column: 8, text: 'config.comparesDigests' },
-  /* 133 */ { kind: 'where', file, line: 251, column: 37, text: 'ring == synced' },
-  /* 134 */ { kind: 'assign', file, line: 251, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 135 */ { kind: 'where', file, line: 252, column: 59, text: 'ring == synced' },
-  /* 136 */ { kind: 'assign', file, line: 253, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 137 */ { kind: 'when', file, line: 254, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 138 */ { kind: 'assign', file, line: 255, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 139 */ { kind: 'when', file, line: 256, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 140 */ { kind: 'if', file, line: 259, column: 12, text: 'admitted and allHaveIt()' },
-  /* 141 */ { kind: 'if', file, line: 261, column: 19, text: 'admitted and self == newest()' },
-  /* 142 */ { kind: 'assign', file, line: 264, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 143 */ { kind: 'where', file, line: 266, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 144 */ { kind: 'where', file, line: 272, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 145 */ { kind: 'where', file, line: 276, column: 38, text: 'ring == synced and wantsCib' },
-  /* 146 */ { kind: 'assign', file, line: 277, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 147 */ { kind: 'where', file, line: 281, column: 39, text: 'ring == synced' },
-  /* 148 */ { kind: 'assign', file, line: 281, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 149 */ { kind: 'where', file, line: 282, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 150 */ { kind: 'assign', file, line: 283, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 151 */ { kind: 'where', file, line: 284, column: 47, text: 'phase == Accepting' },
-  /* 152 */ { kind: 'where', file, line: 285, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 153 */ { kind: 'where', file, line: 286, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 154 */ { kind: 'where', file, line: 287, column: 36, text: 'ring == synced' },
-  /* 155 */ { kind: 'assign', file, line: 287, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 156 */ { kind: 'where', file, line: 289, column: 42, text: 'ring == synced' },
-  /* 157 */ { kind: 'where', file, line: 293, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 158 */ { kind: 'if', file, line: 302, column: 8, text: 'phase == Syncing' },
-  /* 159 */ { kind: 'assign', file, line: 305, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 160 */ { kind: 'assign', file, line: 306, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 161 */ { kind: 'when', file, line: 307, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 162 */ { kind: 'assign', file, line: 308, column: 5, text: 'served := true', field: 'served' },
-  /* 163 */ { kind: 'if', file, line: 310, column: 8, text: 'revision().ring.seq == 0' },
-  /* 164 */ { kind: 'when', file, line: 321, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 165 */ { kind: 'if', file, line: 322, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 166 */ { kind: 'if', file, line: 323, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 167 */ { kind: 'assign', file, line: 328, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 168 */ { kind: 'if', file, line: 329, column: 8, text: 'phase == Accepting' },
-  /* 169 */ { kind: 'if', file, line: 329, column: 50, text: 'isPerishable(order)' },
-  /* 170 */ { kind: 'assign', file, line: 334, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 115 */ { kind: 'when', file, line: 188, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 116 */ { kind: 'assign', file, line: 189, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 117 */ { kind: 'assign', file, line: 190, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 118 */ { kind: 'when', file, line: 194, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 119 */ { kind: 'assign', file, line: 195, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 120 */ { kind: 'assign', file, line: 216, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 121 */ { kind: 'assign', file, line: 218, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 122 */ { kind: 'assign', file, line: 219, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 123 */ { kind: 'assign', file, line: 220, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 124 */ { kind: 'assign', file, line: 221, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 125 */ { kind: 'assign', file, line: 222, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 126 */ { kind: 'assign', file, line: 223, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 127 */ { kind: 'assign', file, line: 224, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 128 */ { kind: 'if', file, line: 228, column: 10, text: 'isPerishable(p.order)' },
+  /* 129 */ { kind: 'assign', file, line: 231, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 130 */ { kind: 'when', file, line: 236, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 131 */ { kind: 'if', file, line: 237, column: 8, text: 'diskFull' },
+  /* 132 */ { kind: 'if', file, line: 238, column: 8, text: 'config.comparesDigests' },
+  /* 133 */ { kind: 'where', file, line: 248, column: 37, text: 'ring == synced' },
+  /* 134 */ { kind: 'assign', file, line: 248, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 135 */ { kind: 'where', file, line: 249, column: 59, text: 'ring == synced' },
+  /* 136 */ { kind: 'assign', file, line: 250, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 137 */ { kind: 'when', file, line: 251, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 138 */ { kind: 'assign', file, line: 252, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 139 */ { kind: 'when', file, line: 253, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 140 */ { kind: 'if', file, line: 256, column: 12, text: 'admitted and allHaveIt()' },
+  /* 141 */ { kind: 'if', file, line: 258, column: 19, text: 'admitted and self == newest()' },
+  /* 142 */ { kind: 'assign', file, line: 261, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 143 */ { kind: 'where', file, line: 263, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 144 */ { kind: 'where', file, line: 269, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 145 */ { kind: 'where', file, line: 273, column: 38, text: 'ring == synced and wantsCib' },
+  /* 146 */ { kind: 'assign', file, line: 274, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 147 */ { kind: 'where', file, line: 278, column: 39, text: 'ring == synced' },
+  /* 148 */ { kind: 'assign', file, line: 278, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 149 */ { kind: 'where', file, line: 279, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 150 */ { kind: 'assign', file, line: 280, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 151 */ { kind: 'where', file, line: 281, column: 47, text: 'phase == Accepting' },
+  /* 152 */ { kind: 'where', file, line: 282, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 153 */ { kind: 'where', file, line: 283, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 154 */ { kind: 'where', file, line: 284, column: 36, text: 'ring == synced' },
+  /* 155 */ { kind: 'assign', file, line: 284, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 156 */ { kind: 'where', file, line: 286, column: 42, text: 'ring == synced' },
+  /* 157 */ { kind: 'where', file, line: 290, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 158 */ { kind: 'if', file, line: 299, column: 8, text: 'phase == Syncing' },
+  /* 159 */ { kind: 'assign', file, line: 302, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 160 */ { kind: 'assign', file, line: 303, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 161 */ { kind: 'when', file, line: 304, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 162 */ { kind: 'assign', file, line: 305, column: 5, text: 'served := true', field: 'served' },
+  /* 163 */ { kind: 'if', file, line: 307, column: 8, text: 'revision().ring.seq == 0' },
+  /* 164 */ { kind: 'when', file, line: 318, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 165 */ { kind: 'if', file, line: 319, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 166 */ { kind: 'if', file, line: 320, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 167 */ { kind: 'assign', file, line: 325, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 168 */ { kind: 'if', file, line: 326, column: 8, text: 'phase == Accepting' },
+  /* 169 */ { kind: 'if', file, line: 326, column: 50, text: 'isPerishable(order)' },
+  /* 170 */ { kind: 'assign', file, line: 331, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2392,7 +2384,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:138 */
+/** spec/cluster/replication.mu:135 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: DiskChanged
     | SpaceChecked
@@ -2442,7 +2434,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '1bd980e08580dbb58d9a10ed40090ac13e5f2e3cbac2bd53088f8281322d6b93',
+  hash: '0d3e5216d3dafc6c337bdf3ecf1ebad22cb776782d359149fa754fafa94d3064',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '6eb16e4e1654cd6649b45f0f309b607101944025223e6597391fc099904c4c5c',
+  hash: '97add1ab2f9b5f8757d91d9fc6574534a51b7a3177c9a9a3878e109f1d36314f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -279,7 +279,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '4713bbe6973f6ec99839524bb02f0b34c3254a0314f58a1378a428c5aa44028d',
+  hash: '17be0f9d5aefc89ae5cdbff5e60d242fc23e5a3a3da1485ffa561d1c3804e3a9',
   config: settings.fields,
   phases: [],
   state: rules.state,

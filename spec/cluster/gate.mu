@@ -18,14 +18,16 @@ use policy/ocf: exitInvalidParameter, exitNotInstalled, roleShownBy, statusDone,
   taskDemote, taskMigrateFrom, taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
 use policy/state: promoted, started, stopped
 use policy/unpack/nodes: isSatellite
+use cluster/cleanup: instanceOf
 use cluster/gate/limits: Limits, isBannedFrom, isProbedOn, limitsOf
 use cluster/gate/memory: GateMemory, Slot, holdersOf, isUnaccountedFor, pendingMigrationTarget
 use cluster/gate/roles: RoleTable, hasPendingAction, instanceIn, recordOf, roleIn
 use cluster/messages: Cluster
 use cluster/migration: migratable
-use cluster/outcomes: Job, historyOf, isActionEntry, isConfigured, isMonitorEntry, lastAction, nodeHistoryOf,
+use cluster/outcomes: Job, historyOf, isActionEntry, isConfigured, isMonitorEntry, jobFor, lastAction, nodeHistoryOf,
   showsFailure
 use cluster/peers: isOnline
+use cluster/rejoining: mustProbeFirst
 use cluster/ticket-loss: dependents
 
 /// What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
@@ -50,6 +52,8 @@ type Refusal =
   | TicketIsGranted(ticket: text)
   | OppositeMayBeActive(resource: text)
   | MayBeActiveOn(nodes: set<Node>)
+  // The refused action is the unfencing of the node, and the job is the stop that it lacks.
+  | ActiveWhileIsolated
 
 /// Every member emits this when the gate refuses an action of `node`.
 signal ActivationRefused(node: Node, job: Job, refusal: Refusal)
@@ -120,6 +124,21 @@ fn refusalOf(view: GateView, node: Node, job: Job, target: Node): Refusal? {
   let rivals = { s for s in others where no t in others: t.number == s.number and isMigratingTo(view, job, s, t.node) }
   let most = if recovering then min(size(held), limits.most[role]) else limits.most[role]
   return if size(rivals) >= most then Some(MayBeActiveOn({ s.node for s in rivals })) else None
+}
+
+/// Unfencing gives the storage back to all that runs on an isolated node. This is the stop of an instance that may still be active
+/// there, because its probe or its stop has failed.
+fn stopDueBeforeUnfencing(view: GateView, node: Node): Job? {
+  let own = nodeHistoryOf(view.cluster.cib.nodes[view.cluster.hosts[node]])
+  if not mustProbeFirst(own) { return None }
+  return first(
+    [
+      jobFor(h, taskStop, 0)
+      for h in own.histories
+      where roleIn(recordOf(view.roles ?? {}, node, instanceOf(h))) > stopped
+        and exists o in h.entries: isActionEntry(o) and showsFailure(o)
+    ]
+  )
 }
 
 /// A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.

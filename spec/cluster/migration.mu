@@ -12,14 +12,15 @@
 
 use policy/ocf: exitNotRunning, exitOk, statusDone, statusPending, taskExpect, taskMigrateFrom, taskMigrateTo,
   taskMonitor, taskStart, taskStop
-use cluster/outcomes: Job, NodeHistory, awaitsReload, historyOf, withReloadDue, isActionEntry, isObsolete, lastAction,
-  showsFailure, mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, sameResource, valueOne, withOutcomes
+use cluster/outcomes: AgentResult, Job, NodeHistory, awaitsReload, historyOf, withReloadDue, isActionEntry, isObsolete,
+  lastAction, showsFailure, mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, sameResource, valueOne,
+  withOutcomes
 use cluster/recovery: lineage
 use cluster/steps: Step, hostOf, jobOf, probedResource, runScheduler, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
 use policy/actions/actions: monitorKey
 use cluster/peers: withNodeHistory
-use policy/cib: Cib, History, ResourceEntry
+use policy/cib: Cib, History, ResourceEntry, OpHistoryEntry
 use policy/graph/synapses: waitsTransitively
 use policy/scheduler: Transition
 use policy/unpack/nodes: isSatellite
@@ -92,6 +93,12 @@ fn withReprobes(given: map<int, Step>, work: SchedulerState, doubted: set<text>)
     }
   }
   return steps
+}
+
+/// Whether the last action was a probe that failed with the same result.
+fn repeatsFailedProbe(previous: OpHistoryEntry?, ending: AgentResult): bool = match previous {
+  Some(o) => o.task == taskMonitor and showsFailure(o) and o.status == ending.status and o.code == ending.code
+  None => false
 }
 
 /// Adds an `expect` step before each `migrate_to`. It has the action, and therefore the parameters, of the `migrate_from`.

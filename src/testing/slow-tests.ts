@@ -85,6 +85,7 @@ export const slowTests: readonly string[] = [
   'src/simulate/cluster/dead-man.test.ts',
   'src/simulate/cluster/fabric.test.ts',
   'src/simulate/cluster/fencing.test.ts',
+  'src/simulate/cluster/gate-roles.test.ts',
   'src/simulate/cluster/gate.test.ts',
   'src/simulate/cluster/kept-runs.test.ts',
   'src/simulate/cluster/life-cycle.test.ts',

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs'
-import { oldestProtocol, protocolVersion } from '../../../gen/cluster/versions.ts'
+import { protocolVersion } from '../../../gen/cluster/versions.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { installedMuster } from '../../lab/hosts/installed.ts'
 import { web, withWitness } from '../services/cib.ts'
@@ -21,7 +21,7 @@ function usesProtocol(c: Cluster, host: Host, version: number): Promise<void> {
 }
 
 /** Upgrades the nodes of `c`, which speak `protocol`, one at a time. Halfway, one loses its power and another goes back. */
-async function upgradeInTurn(c: Cluster, next: Cluster, protocol: number): Promise<void> {
+async function upgradeInTurn(c: Cluster, next: Cluster, protocol: number, nextProtocol: number): Promise<void> {
   const [one, two, three] = c.hosts as [Host, Host, Host]
   await c.install(web(3))
   // Only the trace stores are checked.
@@ -54,18 +54,25 @@ async function upgradeInTurn(c: Cluster, next: Cluster, protocol: number): Promi
   await usesProtocol(c, one, protocol)
 
   await switchTo(next, two)
-  await usesProtocol(c, two, protocol + 1)
+  await usesProtocol(c, two, nextProtocol)
   await c.served(...c.hosts)
 }
 
-/** From a real build of the previous release. */
-const fromPrevious: Scenario = {
-  name: 'upgrade_f28fc319',
-  nodes: [3],
-  async run(c) {
-    await upgradeInTurn(new Cluster(c.lab, installedMuster('0.4.2', await builtRelease('f28fc319'))), c, oldestProtocol)
-    return { fenced: [c.last] }
-  },
+/** From a real build of an earlier release. */
+function fromRelease(version: string, commit: string, protocol: number): Scenario {
+  return {
+    name: `upgrade_${commit}`,
+    nodes: [3],
+    async run(c) {
+      await upgradeInTurn(
+        new Cluster(c.lab, installedMuster(version, await builtRelease(commit))),
+        c,
+        protocol,
+        protocolVersion,
+      )
+      return { fenced: [c.last] }
+    },
+  }
 }
 
 /** To a release with one more message. */
@@ -74,10 +81,19 @@ const toSuccessor: Scenario = {
   traces: { verdict: 'undetermined', cause: /ran another text of/, because: 'the specs of the successor are unknown' },
   nodes: [3],
   async run(c) {
-    await upgradeInTurn(c, new Cluster(c.lab, installedMuster('successor', await builtSuccessor())), protocolVersion)
+    await upgradeInTurn(
+      c,
+      new Cluster(c.lab, installedMuster('successor', await builtSuccessor())),
+      protocolVersion,
+      protocolVersion + 1,
+    )
     for (const host of c.hosts) await logs(c, host, new RegExp(`${greeting} 2`))
     return { fenced: [c.last] }
   },
 }
 
-export const rollingUpgrades: readonly Scenario[] = [fromPrevious, toSuccessor]
+export const rollingUpgrades: readonly Scenario[] = [
+  fromRelease('0.4.2', 'f28fc319', 8),
+  fromRelease('0.5.0', '7201566a', 9),
+  toSuccessor,
+]

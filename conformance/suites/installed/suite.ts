@@ -4,6 +4,7 @@ import type { SuiteResult } from '../suite.ts'
 import { datesAfterRestart } from './dates.ts'
 import { defaults } from './defaults.ts'
 import { exporter } from './exporter.ts'
+import { gateConfirmation } from './gate.ts'
 import { lifeCycles } from './life-cycle.ts'
 import { rollingUpgrades } from './rolling-upgrade.ts'
 import { setups } from './setup.ts'
@@ -26,10 +27,11 @@ export function installed(): Promise<SuiteResult> {
       ...lifeCycles,
       ...setups,
       statusPage,
+      gateConfirmation,
       ...defaults,
     ],
     compared: [exporter],
-    defaultScenarios: 'defaults,watchdog_partition,status_page,takeover',
+    defaultScenarios: 'defaults,watchdog_partition,status_page,takeover,gate_confirmation',
     nightlyStacks: 'muster',
     labs: 4,
     musterOf: installedMuster,

@@ -48,7 +48,8 @@ export async function play(run: Run, folder: string): Promise<Outcome> {
   } else if (fenced.join(', ') !== namesOf(ending.fenced))
     failures.push(`fenced: ${fenced.join(', ') || 'no node'}; expected: ${namesOf(ending.fenced) || 'no node'}`)
 
-  failures.push(...lab.hosts.flatMap(host => host.log('muster.log').split('\n').filter(showsFaultyPlan)).slice(0, 3))
+  const caught = lab.hosts.flatMap(host => host.log('muster.log').split('\n').filter(showsFaultyPlan))
+  failures.push(...caught.filter(line => !scenario.refusal?.test(line)).slice(0, 3))
   // Another checkout has other specs.
   const isRechecked = stack.name === 'muster'
   if (isRechecked && failures.length === 0) failures.push(...(await recheckCluster(lab.hosts, scenario.traces)))

@@ -14,6 +14,8 @@ export interface Scenario {
   readonly clones?: readonly string[]
   /** A control: the observer must see a resource active twice. */
   readonly unsafe?: true
+  /** The refusals of the gate that the scenario provokes. Any other fails it. */
+  readonly refusal?: RegExp
   readonly traces?: ExpectedVerdict
   /** An expectation that Pacemaker is known to miss. That is reported, and does not fail the suite. */
   readonly pacemakerMisses?: { readonly expectation: RegExp; readonly remark: string }

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '3043c20f17afce40a4e0e08a16c30def4ecbf441ba0444fd60e40da64b1410ad',
+  hash: 'd431dc3a545522b05aaa4b7db36dc4832ae91decc77cd798a7441425f60f193a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -455,3 +455,26 @@ export function monitoredByRole(given2: Cluster): Cluster {
   })
   return given3
 }
+
+/** Adds an operation with this `on-fail` to the last resource. (spec/cluster/models/cibs.mu:199) */
+export function withOnFail(cluster2: Cluster, task: string, interval: number, policy: string): Cluster {
+  let cluster3: Cluster = cluster2
+  const e = size(cluster3.cib.resources) - 1
+  const values = mapOf<string, Value>([['on-fail', value(policy, null, null)]])
+  cluster3 = alter(cluster3, {
+    cib: alter(cluster3.cib, {
+      resources: replaceAt(
+        cluster3.cib.resources,
+        e,
+        alter(itemAt(cluster3.cib.resources, e, '202:3'), {
+          operations: append(
+            itemAt(cluster3.cib.resources, e, '203:5').operations,
+            Operation$({ name: task, interval, role: unknown_, values, blocks: List.of<Block>() }),
+          ),
+        }),
+        '202:3',
+      ),
+    }),
+  })
+  return cluster3
+}

@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: '0116f944ae801e37f4ec8868c0561eee28998755a9731541d58cdc1798d8c120',
+  hash: 'ea03ac03120ceb989652b39f2e8fc6b69bba65bb0feb34431770fe1633ebe4fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

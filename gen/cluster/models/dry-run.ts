@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '03632c75ada257c86c034dfb669750857c5d9dacf9d780a144e80a5552feac90',
+  hash: '3ea38f7d9ec769e1a62d0d0c3f2752f649da1efc3f6bc7ccbda748b53ce7a740',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'b671739db51bbf28b203b67db58a65933500f98a1431cdde2234db99bb0e27a0',
+  hash: '02f85b37cfae5f8cf89dc80b8c678f1fc230d7622259b1140e39d590bbbcbcf2',
   config: settings.fields,
   phases: [],
   state: rules.state,

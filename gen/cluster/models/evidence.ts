@@ -37,6 +37,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '..
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Released, ReleasedShape } from '../../cluster/controller.ts'
 import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
+import { type ConfirmationDecided, ConfirmationDecidedShape } from '../../cluster/gate/confirmation.ts'
 import { lastAction } from '../../cluster/history-entries.ts'
 import {
   type Announced,
@@ -67,7 +68,7 @@ import {
   taskStart,
   taskStop,
 } from '../../policy/ocf.ts'
-import { type Work_, topOf } from '../../policy/state.ts'
+import { type Work_, stopped, topOf } from '../../policy/state.ts'
 import { promotedMax } from '../../policy/unpack/resources.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
@@ -80,14 +81,14 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 const file = 'spec/cluster/models/evidence.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/evidence.mu:35 */
+/** spec/cluster/models/evidence.mu:36 */
 export type ResumedController = Rec & {
   readonly kind: 'ResumedController'
   readonly own: Own
   readonly replica: Replica
 }
 
-/** spec/cluster/models/evidence.mu:36 */
+/** spec/cluster/models/evidence.mu:37 */
 export type ResumedRemoteExecutor = Rec & { readonly kind: 'ResumedRemoteExecutor' }
 
 export const ResumedControllerShape: RecordShape = {
@@ -108,13 +109,13 @@ const Role$ = maker<Role>('resource', 'promoted')
 
 /**
  * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
- * (spec/cluster/models/evidence.mu:18)
+ * (spec/cluster/models/evidence.mu:19)
  */
 export function limitsIn(work: Work_): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '21:20')
-    const top = itemAt(work.resources, topOf(work, r), '22:15')
+    const resource = itemAt(work.resources, r, '22:20')
+    const top = itemAt(work.resources, topOf(work, r), '23:15')
     if (resource.sort === 'Primitive' && !resource.device && (resource.needs === 'Fencing' || !work.options.fencing)) {
       if (top.sort !== 'Clone') {
         const key = Role$({ resource: resource.name, promoted: false })
@@ -194,6 +195,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
       (x, { body, at }) => onAnnounced(x, body as Announced, at),
     ))
     .with('Obey', () => (x, { body, at }) => onObey(x, body as Obey, at))
+    .with('ConfirmationDecided', () => (x, { body, at }) => onConfirmationDecided(x, body as ConfirmationDecided, at))
     .with('Regular', () => (x, { at }) => onRegular(x, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
@@ -204,11 +206,11 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:63 */
+/** spec/cluster/models/evidence.mu:64 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.limits = x.wrote(4, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(5, valueAt(state.limits, node, '65:15'))
+  state.latest = x.wrote(5, valueAt(state.limits, node, '66:15'))
   state.fences = x.wrote(6, transition.work.options.startupFencing)
   if (x.asked(7, !state.fences)) {
     clearAll(x, state.crashed)
@@ -216,7 +218,7 @@ function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeI
   state.crashed = x.wrote(8, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/evidence.mu:70 */
+/** spec/cluster/models/evidence.mu:71 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
@@ -232,11 +234,11 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
     if (!x.asked(15, among<string>(job.task, taskStart, taskPromote) && has(keysOf(most), role))) return x.refuse(15)
-    x.assert(16, 'once', withinLimit(state.active, role, valueAt(most, role, '84:46')))
+    x.assert(16, 'once', withinLimit(state.active, role, valueAt(most, role, '85:46')))
   }
 }
 
-/** spec/cluster/models/evidence.mu:87 */
+/** spec/cluster/models/evidence.mu:88 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
@@ -247,7 +249,7 @@ function onFencingOver(
   }
 }
 
-/** spec/cluster/models/evidence.mu:90 */
+/** spec/cluster/models/evidence.mu:91 */
 function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announced, node: NodeId): void {
   const { state } = x
   matched: {
@@ -285,7 +287,7 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   }
 }
 
-/** spec/cluster/models/evidence.mu:103 */
+/** spec/cluster/models/evidence.mu:104 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   const { state } = x
   if (!x.asked(22, order.kind === 'ConfirmFenced')) return x.refuse(22) // the input does not report a fenced node
@@ -300,83 +302,95 @@ function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:112 */
+/** spec/cluster/models/evidence.mu:113 */
+function onConfirmationDecided(
+  x: RecordedActivityWork,
+  { confirmation, instances }: ConfirmationDecided,
+  node: NodeId,
+): void {
+  const { state } = x
+  const names = setOf<string>(instances.items.map(i => i.name))
+  const ended = only(keysOf(state.active), r => has(names, r.resource) && (r.promoted || confirmation.role === stopped))
+  state.active = x.wrote(24, deactivated(state.active, ended, confirmation.node))
+}
+
+/** spec/cluster/models/evidence.mu:118 */
 function onRegular(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   for (const role of pairs(state.declaredOff).filter(
     ([r, nodes]) => has(nodes, node) && has(keysOf(state.latest), r)
   ).map(([r, nodes]) => r)) {
     x.assert(
-      24,
+      25,
       'reallyOff',
-      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '117:76')),
+      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '123:76')),
     )
   }
 }
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:123)
+ * (spec/cluster/models/evidence.mu:129)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(25, !state.fences)) {
+  if (x.asked(26, !state.fences)) {
     clear(x, node)
   }
-  if (x.asked(26, size(state.limits) === 0)) {
-    state.crashed = x.wrote(27, union(state.crashed, setOf<NodeId>([node])))
+  if (x.asked(27, size(state.limits) === 0)) {
+    state.crashed = x.wrote(28, union(state.crashed, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster/models/evidence.mu:127 */
+/** spec/cluster/models/evidence.mu:133 */
 function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
-  state.unrecorded = x.wrote(28, union(state.unrecorded, setOf<NodeId>([node])))
-  state.limits = x.wrote(29, dropKeys(state.limits, setOf<NodeId>([node])))
+  state.unrecorded = x.wrote(29, union(state.unrecorded, setOf<NodeId>([node])))
+  state.limits = x.wrote(30, dropKeys(state.limits, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:132 */
+/** spec/cluster/models/evidence.mu:138 */
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
-  if (x.asked(30, has(state.unrecorded, node))) {
-    recordedAgain(x, node)
-  }
-}
-
-/** spec/cluster/models/evidence.mu:136 */
-function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
-  const { state } = x
   if (x.asked(31, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:139 */
+/** spec/cluster/models/evidence.mu:142 */
+function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
+  const { state } = x
+  if (x.asked(32, has(state.unrecorded, node))) {
+    recordedAgain(x, node)
+  }
+}
+
+/** spec/cluster/models/evidence.mu:145 */
 function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
   recordedAgain(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:140 */
+/** spec/cluster/models/evidence.mu:146 */
 function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
   const { state } = x
   recordedAgain(x, node)
-  state.latest = x.wrote(32, emptyMap<Role, number>())
-  if (!x.asked(33, replica.cluster.cib.quorate)) return x.refuse(33) // the node may have been fenced by isolation
+  state.latest = x.wrote(33, emptyMap<Role, number>())
+  if (!x.asked(34, replica.cluster.cib.quorate)) return x.refuse(34) // the node may have been fenced by isolation
   for (const h of own.histories.items) {
     const last2 = lastAction(h.outcomes)
     matched: {
       if (last2 !== null) {
         if (x.asked(
-          34,
+          35,
           among<string>(last2.task, taskStart, taskPromote, taskDemote, taskMonitor) &&
             h.outcomes.items.every(
               o => o.status === statusDone && among<number>(o.code, exitOk, exitPromoted) && !o.latest
             ),
         )) {
           state.active = x.wrote(
-            35,
+            36,
             activated(
               state.active,
               Role$({ resource: h.name, promoted: last2.task === taskPromote || last2.code === exitPromoted }),
@@ -393,13 +407,13 @@ function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedC
   }
 }
 
-/** spec/cluster/models/evidence.mu:53 */
+/** spec/cluster/models/evidence.mu:54 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
 }
 
-/** spec/cluster/models/evidence.mu:54 */
+/** spec/cluster/models/evidence.mu:55 */
 function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
   for (const node of nodes.items) {
     clear(x, node)
@@ -408,7 +422,7 @@ function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
 
 /**
  * The node may know of stops and fencings that no recorded member has delivered.
- * (spec/cluster/models/evidence.mu:58)
+ * (spec/cluster/models/evidence.mu:59)
  */
 function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -416,13 +430,13 @@ function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   state.unrecorded = x.wrote(1, without(state.unrecorded, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:100 */
+/** spec/cluster/models/evidence.mu:101 */
 function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, only(keysOf(state.active), r => r.resource === resource), node))
 }
 
-/** spec/cluster/models/evidence.mu:119 */
+/** spec/cluster/models/evidence.mu:125 */
 function believeOff(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.declaredOff = x.wrote(3, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
@@ -435,42 +449,43 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 53, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
-  /* 2 */ { kind: 'assign', file, line: 101, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 120, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
-  /* 4 */ { kind: 'assign', file, line: 64, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 5 */ { kind: 'assign', file, line: 65, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 6 */ { kind: 'assign', file, line: 66, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 7 */ { kind: 'if', file, line: 67, column: 8, text: 'not fences' },
-  /* 8 */ { kind: 'assign', file, line: 68, column: 5, text: 'crashed := {}', field: 'crashed' },
-  /* 9 */ { kind: 'when', file, line: 71, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
-  /* 10 */ { kind: 'assign', file, line: 76, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
-  /* 11 */ { kind: 'if', file, line: 77, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
-  /* 12 */ { kind: 'assign', file, line: 78, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 13 */ { kind: 'if', file, line: 79, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
-  /* 14 */ { kind: 'assign', file, line: 80, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 15 */ { kind: 'when', file, line: 82, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 16 */ { kind: 'assert', file, line: 84, column: 20, text: 'withinLimit(active, role, most[role])' },
-  /* 17 */ { kind: 'if', file, line: 88, column: 8, text: 'done and action != "on"' },
-  /* 18 */ { kind: 'where', file, line: 93, column: 37, text: 'done' },
-  /* 19 */ { kind: 'where', file, line: 94, column: 37, text: 'from in unrecorded' },
-  /* 20 */ { kind: 'where', file, line: 95, column: 44, text: 'satellite in unrecorded' },
-  /* 21 */ { kind: 'where', file, line: 96, column: 31, text: 'from in unrecorded' },
-  /* 22 */ { kind: 'when', file, line: 104, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 23 */ { kind: 'assign', file, line: 109, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
-  /* 24 */ { kind: 'assert', file, line: 117, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
-  /* 25 */ { kind: 'if', file, line: 124, column: 8, text: 'not fences' },
-  /* 26 */ { kind: 'if', file, line: 125, column: 8, text: 'limits == {}' },
-  /* 27 */ { kind: 'assign', file, line: 125, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
-  /* 28 */ { kind: 'assign', file, line: 129, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
-  /* 29 */ { kind: 'assign', file, line: 130, column: 5, text: 'limits := limits - { node }', field: 'limits' },
-  /* 30 */ { kind: 'if', file, line: 134, column: 8, text: 'node in unrecorded' },
-  /* 31 */ { kind: 'if', file, line: 137, column: 8, text: 'node in unrecorded' },
-  /* 32 */ { kind: 'assign', file, line: 142, column: 5, text: 'latest := {}', field: 'latest' },
-  /* 33 */ { kind: 'when', file, line: 143, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
-  /* 34 */ { kind: 'where', file, line: 146, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
-  /* 35 */ { kind: 'assign', file, line: 149, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
+  /* 0 */ { kind: 'assign', file, line: 54, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
+  /* 2 */ { kind: 'assign', file, line: 102, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 126, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
+  /* 4 */ { kind: 'assign', file, line: 65, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 5 */ { kind: 'assign', file, line: 66, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 6 */ { kind: 'assign', file, line: 67, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 7 */ { kind: 'if', file, line: 68, column: 8, text: 'not fences' },
+  /* 8 */ { kind: 'assign', file, line: 69, column: 5, text: 'crashed := {}', field: 'crashed' },
+  /* 9 */ { kind: 'when', file, line: 72, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
+  /* 10 */ { kind: 'assign', file, line: 77, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
+  /* 11 */ { kind: 'if', file, line: 78, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
+  /* 12 */ { kind: 'assign', file, line: 79, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 13 */ { kind: 'if', file, line: 80, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
+  /* 14 */ { kind: 'assign', file, line: 81, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 15 */ { kind: 'when', file, line: 83, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 16 */ { kind: 'assert', file, line: 85, column: 20, text: 'withinLimit(active, role, most[role])' },
+  /* 17 */ { kind: 'if', file, line: 89, column: 8, text: 'done and action != "on"' },
+  /* 18 */ { kind: 'where', file, line: 94, column: 37, text: 'done' },
+  /* 19 */ { kind: 'where', file, line: 95, column: 37, text: 'from in unrecorded' },
+  /* 20 */ { kind: 'where', file, line: 96, column: 44, text: 'satellite in unrecorded' },
+  /* 21 */ { kind: 'where', file, line: 97, column: 31, text: 'from in unrecorded' },
+  /* 22 */ { kind: 'when', file, line: 105, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 23 */ { kind: 'assign', file, line: 110, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
+  /* 24 */ { kind: 'assign', file, line: 116, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
+  /* 25 */ { kind: 'assert', file, line: 123, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
+  /* 26 */ { kind: 'if', file, line: 130, column: 8, text: 'not fences' },
+  /* 27 */ { kind: 'if', file, line: 131, column: 8, text: 'limits == {}' },
+  /* 28 */ { kind: 'assign', file, line: 131, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
+  /* 29 */ { kind: 'assign', file, line: 135, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
+  /* 30 */ { kind: 'assign', file, line: 136, column: 5, text: 'limits := limits - { node }', field: 'limits' },
+  /* 31 */ { kind: 'if', file, line: 140, column: 8, text: 'node in unrecorded' },
+  /* 32 */ { kind: 'if', file, line: 143, column: 8, text: 'node in unrecorded' },
+  /* 33 */ { kind: 'assign', file, line: 148, column: 5, text: 'latest := {}', field: 'latest' },
+  /* 34 */ { kind: 'when', file, line: 149, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
+  /* 35 */ { kind: 'where', file, line: 152, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
+  /* 36 */ { kind: 'assign', file, line: 155, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -502,13 +517,13 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 
 /**
  * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
- * (spec/cluster/models/evidence.mu:39)
+ * (spec/cluster/models/evidence.mu:40)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: 'fa34b8115336bada3cfc0a19287f3d0718b2d2388f5a25057c6ab3d33a44180f',
+  hash: '9559c6b0b49d4ced0b40f1689e9d786241e80ab0f05f20d79a4c29d55cf50f86',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -520,6 +535,7 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
     FencingOverShape,
     AnnouncedShape,
     ObeyShape,
+    ConfirmationDecidedShape,
     RegularShape,
     UnrecordedShape,
     FirstCibShape,
@@ -588,13 +604,13 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:167 */
+/** spec/cluster/models/evidence.mu:173 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:170 */
+/** spec/cluster/models/evidence.mu:176 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -602,7 +618,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/cluster/models/evidence.mu:173 */
+/** spec/cluster/models/evidence.mu:179 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -615,19 +631,19 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:177 */
+/** spec/cluster/models/evidence.mu:183 */
 function onFirstCibOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:178 */
+/** spec/cluster/models/evidence.mu:184 */
 function onRemoteStartedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
 /**
  * It may have restarted. Only the next plan shows how the cluster fences.
- * (spec/cluster/models/evidence.mu:180)
+ * (spec/cluster/models/evidence.mu:186)
  */
 function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
@@ -635,17 +651,17 @@ function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): vo
   state.isolates = x.wrote(8, true)
 }
 
-/** spec/cluster/models/evidence.mu:188 */
+/** spec/cluster/models/evidence.mu:194 */
 function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     9,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '189:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '195:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:191 */
+/** spec/cluster/models/evidence.mu:197 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -655,13 +671,13 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/cluster/models/evidence.mu:194 */
+/** spec/cluster/models/evidence.mu:200 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(11, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:184 */
+/** spec/cluster/models/evidence.mu:190 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -675,18 +691,18 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 185, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 186, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 168, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 171, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 171, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 174, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 174, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 175, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 182, column: 5, text: 'isolates := true', field: 'isolates' },
-  /* 9 */ { kind: 'assert', file, line: 189, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 10 */ { kind: 'assert', file, line: 192, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
-  /* 11 */ { kind: 'assert', file, line: 194, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 191, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 192, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 174, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 177, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 177, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 180, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 180, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 181, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 188, column: 5, text: 'isolates := true', field: 'isolates' },
+  /* 9 */ { kind: 'assert', file, line: 195, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 10 */ { kind: 'assert', file, line: 198, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
+  /* 11 */ { kind: 'assert', file, line: 200, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -702,13 +718,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:160)
+ * (spec/cluster/models/evidence.mu:166)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: '9d4d73cbbd561e991570d977b300564354715d4b4d59fc114910ad5637b23151',
+  hash: '153c18bdc715399ed18ec59e167b143e0be60145211e5ab97406e6772f0534cc',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '2c0cb977d647b2c9b402dcb65db8eb1c98ae61056f3eb3c9af91716b41450b2b',
+  hash: '27f3b25c784730a0666f77a070579ad3b9e2ae6c26ba55e09b915e8d0f1e3289',
   config: settings.fields,
   phases: [],
   state: rules.state,

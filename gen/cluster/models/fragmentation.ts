@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '6a6e042a9cdf228f92a6bc73c08ccac4f88da84ad6e6c02b92591f2c0008aa6a',
+  hash: '2668c9c0c966d1ca0ca879919411ea57f68f103fd72f86b9cd8a8216e4975b1d',
   config: settings.fields,
   phases: [],
   state: rules.state,

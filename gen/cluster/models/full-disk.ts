@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '2efa3a6a862598f58c11bdd3a79f7602180ae61c120a95ee31987d1afc23e526',
+  hash: 'aa26e1d19fe506141dc46a64ec081a19f7a806234d65f2a85977d55083149528',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -36,7 +36,7 @@ import {
   recordOf,
 } from '../../cluster/gate/roles.ts'
 import { type Cluster, ClusterShape, type RoleConfirmation } from '../../cluster/messages.ts'
-import { promotable, sized, value } from '../../cluster/models/cibs.ts'
+import { promotable, sized, withOnFail } from '../../cluster/models/cibs.ts'
 import { jobFor } from '../../cluster/models/gate-rules.ts'
 import { probe } from '../../cluster/models/world.ts'
 import {
@@ -53,7 +53,7 @@ import {
   withoutHistory,
 } from '../../cluster/outcomes.ts'
 import { asOnline } from '../../cluster/peers.ts'
-import type { Failures, History, Operation, Outcome } from '../../policy/cib.ts'
+import type { Failures, History, Outcome } from '../../policy/cib.ts'
 import {
   exitError,
   exitNotInstalled,
@@ -66,8 +66,7 @@ import {
   taskStart,
   taskStop,
 } from '../../policy/ocf.ts'
-import { promoted, started, stopped, unknown_ } from '../../policy/state.ts'
-import type { Block, Value } from '../../policy/values.ts'
+import { promoted, started, stopped } from '../../policy/state.ts'
 
 /**
  * Checks the gate's role of one instance against its true role, under any sequence of actions, results and commands.
@@ -78,10 +77,10 @@ import type { Block, Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/gate-roles.mu'
 const { itemAt, min, replaceAt } = partialOps(file)
 
-/** spec/cluster/models/gate-roles.mu:39 */
+/** spec/cluster/models/gate-roles.mu:29 */
 export type AgentConduct = 'Works' | 'FailsEarly' | 'FailsLate' | 'IsMissing'
 
-/** spec/cluster/models/gate-roles.mu:40 */
+/** spec/cluster/models/gate-roles.mu:30 */
 export type RoleEvent =
   | 'Refreshed'
   | 'HistoryDeleted'
@@ -95,20 +94,20 @@ export type RoleEvent =
 
 /**
  * If the command or the result is `lost`, the ring or the satellite's session ends, and the node reports its history.
- * (spec/cluster/models/gate-roles.mu:52)
+ * (spec/cluster/models/gate-roles.mu:42)
  */
 export type ActionBegins = Rec & { readonly kind: 'ActionBegins'; readonly task: string; readonly lost: boolean }
 
-/** spec/cluster/models/gate-roles.mu:53 */
+/** spec/cluster/models/gate-roles.mu:43 */
 export type ActionEnds = Rec & { readonly kind: 'ActionEnds'; readonly conduct: AgentConduct; readonly lost: boolean }
 
-/** spec/cluster/models/gate-roles.mu:54 */
+/** spec/cluster/models/gate-roles.mu:44 */
 export type MonitorRuns = Rec & { readonly kind: 'MonitorRuns'; readonly works: boolean }
 
-/** spec/cluster/models/gate-roles.mu:55 */
+/** spec/cluster/models/gate-roles.mu:45 */
 export type RoleEventOccurs = Rec & { readonly kind: 'RoleEventOccurs'; readonly event: RoleEvent }
 
-/** spec/cluster/models/gate-roles.mu:56 */
+/** spec/cluster/models/gate-roles.mu:46 */
 export type OperatorConfirms = Rec & { readonly kind: 'OperatorConfirms'; readonly role: number }
 
 export const AgentConductShape: EnumShape = {
@@ -173,7 +172,6 @@ export const OperatorConfirmsShape: RecordShape = {
   fields: [{ name: 'role', shape: { kind: 'int' } }],
 }
 
-const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
 const RoleConfirmation$ = maker<RoleConfirmation>('resource', 'number', 'node', 'role')
@@ -183,41 +181,18 @@ const Slot$ = maker<Slot>('node', 'number')
 
 const AgentConduct$Works$FailsLate = setOf<AgentConduct>(['Works', 'FailsLate'])
 
-/** Adds an operation with this `on-fail` to the last resource. (spec/cluster/models/gate-roles.mu:26) */
-export function withOnFail(cluster: Cluster, task: string, interval: number, policy: string): Cluster {
-  let cluster2: Cluster = cluster
-  const e = size(cluster2.cib.resources) - 1
-  const values = mapOf<string, Value>([['on-fail', value(policy, null, null)]])
-  cluster2 = alter(cluster2, {
-    cib: alter(cluster2.cib, {
-      resources: replaceAt(
-        cluster2.cib.resources,
-        e,
-        alter(itemAt(cluster2.cib.resources, e, '29:3'), {
-          operations: append(
-            itemAt(cluster2.cib.resources, e, '30:5').operations,
-            Operation$({ name: task, interval, role: unknown_, values, blocks: List.of<Block>() }),
-          ),
-        }),
-        '29:3',
-      ),
-    }),
-  })
-  return cluster2
-}
-
-/** spec/cluster/models/gate-roles.mu:34 */
+/** spec/cluster/models/gate-roles.mu:24 */
 export function blockingClone(count: number): Cluster {
   return withOnFail(withOnFail(promotable(sized(count), false), taskStop, 0, 'block'), taskMonitor, 1000, 'ignore')
 }
 
-/** spec/cluster/models/gate-roles.mu:37 */
+/** spec/cluster/models/gate-roles.mu:27 */
 export function monitorCodeOf(role: number): number {
   return min(
     setOf<number>(
       pairs(monitorFindings).filter(([code, finding]) => finding.role === role).map(([code, finding]) => code),
     ),
-    '37:36',
+    '27:36',
   )
 }
 
@@ -279,14 +254,14 @@ function react(name: string): Reaction<RoleWitnessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate-roles.mu:93 */
+/** spec/cluster/models/gate-roles.mu:83 */
 function onActionBegins(x: RoleWitnessWork, { task, lost }: ActionBegins): void {
   const { self, state } = x
   if (!x.asked(10, !state.isUnseen)) return x.refuse(10) // the probe comes first
   // only a stop overtakes
   if (!x.asked(
     11,
-    size(state.queue) === 0 || task === taskStop && itemAt(state.queue, size(state.queue) - 1, '95:46') !== taskStop,
+    size(state.queue) === 0 || task === taskStop && itemAt(state.queue, size(state.queue) - 1, '85:46') !== taskStop,
   )) return x.refuse(11)
   // the gate refuses it
   if (!x.asked(
@@ -303,7 +278,7 @@ function onActionBegins(x: RoleWitnessWork, { task, lost }: ActionBegins): void 
   }
 }
 
-/** spec/cluster/models/gate-roles.mu:111 */
+/** spec/cluster/models/gate-roles.mu:101 */
 function onActionEnds(x: RoleWitnessWork, { conduct, lost }: ActionEnds): void {
   const { state } = x
   if (!x.asked(17, first(state.queue) !== null)) return x.refuse(17) // no action is in flight
@@ -328,7 +303,7 @@ function onActionEnds(x: RoleWitnessWork, { conduct, lost }: ActionEnds): void {
   } else {}
 }
 
-/** The result of a monitor for the unpromoted role. (spec/cluster/models/gate-roles.mu:130) */
+/** The result of a monitor for the unpromoted role. (spec/cluster/models/gate-roles.mu:120) */
 function onMonitorRuns(x: RoleWitnessWork, { works }: MonitorRuns): void {
   const { state } = x
   // no monitor runs
@@ -338,7 +313,7 @@ function onMonitorRuns(x: RoleWitnessWork, { works }: MonitorRuns): void {
   end(x, job, works ? monitorCodeOf(state.truth) : exitError, false)
 }
 
-/** spec/cluster/models/gate-roles.mu:161 */
+/** spec/cluster/models/gate-roles.mu:151 */
 function onRoleEventOccurs(x: RoleWitnessWork, { event }: RoleEventOccurs): void {
   const { self, state } = x
   if (!x.asked(25, !state.isUnseen)) return x.refuse(25) // the probe comes first
@@ -385,7 +360,7 @@ function onRoleEventOccurs(x: RoleWitnessWork, { event }: RoleEventOccurs): void
   }
 }
 
-/** spec/cluster/models/gate-roles.mu:196 */
+/** spec/cluster/models/gate-roles.mu:186 */
 function onOperatorConfirms(x: RoleWitnessWork, { role }: OperatorConfirms): void {
   const { config, self, state } = x
   const confirmation = RoleConfirmation$({ resource: probe.name, number: null, node: self, role })
@@ -398,13 +373,13 @@ function onOperatorConfirms(x: RoleWitnessWork, { role }: OperatorConfirms): voi
   )
 }
 
-/** spec/cluster/models/gate-roles.mu:91 */
+/** spec/cluster/models/gate-roles.mu:81 */
 function reconcile(x: RoleWitnessWork): void {
   const { config, state } = x
   state.record = x.wrote(0, afterHistory(state.record, historyOf(state.history, probe), config.cluster.cib, true))
 }
 
-/** spec/cluster/models/gate-roles.mu:107 */
+/** spec/cluster/models/gate-roles.mu:97 */
 function takeRole(x: RoleWitnessWork, task: string): void {
   const { state } = x
   state.truth = x.wrote(
@@ -413,7 +388,7 @@ function takeRole(x: RoleWitnessWork, task: string): void {
   )
 }
 
-/** spec/cluster/models/gate-roles.mu:137 */
+/** spec/cluster/models/gate-roles.mu:127 */
 function end(x: RoleWitnessWork, job: Job, code: number, lost: boolean): void {
   const { config, state } = x
   state.history = x.wrote(
@@ -455,7 +430,7 @@ function end(x: RoleWitnessWork, job: Job, code: number, lost: boolean): void {
   }
 }
 
-/** spec/cluster/models/gate-roles.mu:190 */
+/** spec/cluster/models/gate-roles.mu:180 */
 function restart(x: RoleWitnessWork, known: RoleRecord): void {
   const { state } = x
   state.record = x.wrote(7, known)
@@ -463,21 +438,21 @@ function restart(x: RoleWitnessWork, known: RoleRecord): void {
   state.queue = x.wrote(9, List.of<string>())
 }
 
-/** spec/cluster/models/gate-roles.mu:75 */
+/** spec/cluster/models/gate-roles.mu:65 */
 function table({ self, state }: RoleWitnessReading): SortedMap<NodeId, SortedMap<Instance, RoleRecord>> {
   return mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
     [[self, mapOf<Instance, RoleRecord>([[instanceIn(probe), state.record]])]],
   )
 }
 
-/** spec/cluster/models/gate-roles.mu:76 */
+/** spec/cluster/models/gate-roles.mu:66 */
 function view(x: RoleWitnessReading): GateView {
   const { config, state } = x
   let cluster: Cluster = config.cluster
   cluster = alter(cluster, { cib: alter(cluster.cib, { quorate: true }) })
   cluster = alter(cluster, {
     cib: alter(cluster.cib, {
-      nodes: replaceAt(cluster.cib.nodes, 0, asOnline(itemAt(cluster.cib.nodes, 0, '79:38'), state.history), '79:5'),
+      nodes: replaceAt(cluster.cib.nodes, 0, asOnline(itemAt(cluster.cib.nodes, 0, '69:38'), state.history), '69:5'),
     }),
   })
   return GateView$({
@@ -489,7 +464,7 @@ function view(x: RoleWitnessReading): GateView {
   })
 }
 
-/** spec/cluster/models/gate-roles.mu:88 */
+/** spec/cluster/models/gate-roles.mu:78 */
 function gateRole(x: RoleWitnessReading): number {
   const { config, self } = x
   return highestRoleAt(view(x), limitsOf(config.cluster.cib, probe.name), probe, Slot$({ node: self, number: null }))
@@ -510,47 +485,47 @@ const settings: Settings<RoleWitnessConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 91, column: 25, text: 'afterHistory(record, historyOf(history, probe), config.cluster.cib, true)', field: 'record' },
-  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'truth := max(truth, get({ taskStart: started, taskPromote: promoted }, task) ?? stopped)', field: 'truth' },
-  /* 2 */ { kind: 'assign', file, line: 138, column: 5, text: 'history := withAgentResult(history, job, AgentResult(status: statusDone, code: code, at: 0), true)', field: 'history' },
-  /* 3 */ { kind: 'assign', file, line: 140, column: 5, text: 'history.failures := [ f with { count: 1 } for f in history.failures where f.task == taskDemote and not config.remembers ]', field: 'history' },
-  /* 4 */ { kind: 'assign', file, line: 145, column: 5, text: 'history.histories := [ h with { entries: [o for o in h.entries where not o.isLastFailure] } for h in history.histories ]', field: 'history' },
-  /* 5 */ { kind: 'if', file, line: 149, column: 8, text: 'lost' },
-  /* 6 */ { kind: 'assign', file, line: 152, column: 7, text: 'record := afterDelivery( record, outcome(job, statusDone, code, 0, false), historyOf(history, probe), config.cluster.cib )', field: 'record' },
-  /* 7 */ { kind: 'assign', file, line: 191, column: 5, text: 'record := known', field: 'record' },
-  /* 8 */ { kind: 'assign', file, line: 192, column: 5, text: 'history := emptyHistory', field: 'history' },
-  /* 9 */ { kind: 'assign', file, line: 193, column: 5, text: 'queue := []', field: 'queue' },
-  /* 10 */ { kind: 'when', file, line: 94, column: 10, text: 'not isUnseen', reason: 'the probe comes first' },
-  /* 11 */ { kind: 'when', file, line: 95, column: 10, text: 'queue == [] or task == taskStop and queue[size(queue) - 1] != taskStop', reason: 'only a stop overtakes' },
-  /* 12 */ { kind: 'when', file, line: 96, column: 10, text: 'not isActivation(jobFor(task)) or refusalOf(view(), self, jobFor(task), self) == None', reason: 'the gate refuses it' },
-  /* 13 */ { kind: 'assign', file, line: 98, column: 5, text: 'record := afterBeginning(record, task, false)', field: 'record' },
-  /* 14 */ { kind: 'if', file, line: 99, column: 8, text: 'lost' },
-  /* 15 */ { kind: 'assign', file, line: 102, column: 7, text: 'history := withPendingOperation(history, jobFor(task))', field: 'history' },
-  /* 16 */ { kind: 'assign', file, line: 103, column: 7, text: 'queue := append(queue, task)', field: 'queue' },
-  /* 17 */ { kind: 'when', file, line: 112, column: 10, text: 'first(queue) is Some(task)', reason: 'no action is in flight' },
-  /* 18 */ { kind: 'when', file, line: 113, column: 10, text: 'not (isUnseen and conduct == IsMissing)', reason: 'an agent is assumed to be installed where its resource was started by hand' },
-  /* 19 */ { kind: 'assign', file, line: 115, column: 5, text: 'queue := drop(queue, 1)', field: 'queue' },
-  /* 20 */ { kind: 'assign', file, line: 116, column: 5, text: 'isUnseen := false', field: 'isUnseen' },
-  /* 21 */ { kind: 'if', file, line: 117, column: 8, text: 'conduct in { Works, FailsLate }' },
-  /* 22 */ { kind: 'assign', file, line: 119, column: 7, text: 'truth := min(truth, get({ taskStop: stopped, taskDemote: started }, task) ?? promoted)', field: 'truth' },
-  /* 23 */ { kind: 'when', file, line: 131, column: 10, text: 'queue == [] and historyOf(history, probe).entries != []', reason: 'no monitor runs' },
-  /* 24 */ { kind: 'assign', file, line: 133, column: 5, text: 'history := withPendingOperation(history, job)', field: 'history' },
-  /* 25 */ { kind: 'when', file, line: 162, column: 10, text: 'not isUnseen', reason: 'the probe comes first' },
-  /* 26 */ { kind: 'assign', file, line: 164, column: 20, text: 'history := afterCleanup(history, CleanupRequest(refresh: true), None)', field: 'history' },
-  /* 27 */ { kind: 'if', file, line: 165, column: 28, text: 'queue == []' },
-  /* 28 */ { kind: 'assign', file, line: 165, column: 42, text: 'history := withoutHistory(history, probe.name)', field: 'history' },
-  /* 29 */ { kind: 'assign', file, line: 176, column: 9, text: 'truth := stopped', field: 'truth' },
-  /* 30 */ { kind: 'assign', file, line: 179, column: 24, text: 'truth := stopped', field: 'truth' },
-  /* 31 */ { kind: 'assign', file, line: 180, column: 24, text: 'truth := min(truth, started)', field: 'truth' },
-  /* 32 */ { kind: 'if', file, line: 181, column: 27, text: 'queue == []' },
-  /* 33 */ { kind: 'assign', file, line: 182, column: 9, text: 'truth := promoted', field: 'truth' },
-  /* 34 */ { kind: 'assign', file, line: 183, column: 9, text: 'isUnseen := true', field: 'isUnseen' },
-  /* 35 */ { kind: 'assign', file, line: 184, column: 9, text: 'history := withPendingOperation(history, probe)', field: 'history' },
-  /* 36 */ { kind: 'assign', file, line: 185, column: 9, text: 'record := afterBeginning(record, taskMonitor, false)', field: 'record' },
-  /* 37 */ { kind: 'assign', file, line: 186, column: 9, text: 'queue := [taskMonitor]', field: 'queue' },
-  /* 38 */ { kind: 'when', file, line: 198, column: 10, text: 'truth <= role or config.errs', reason: 'the operator has checked' },
-  /* 39 */ { kind: 'when', file, line: 199, column: 10, text: 'objectionTo(confirmation, table(), view().cluster) == None', reason: 'the cluster objects' },
-  /* 40 */ { kind: 'assign', file, line: 200, column: 5, text: 'record := recordOf(applyConfirmation(table(), confirmation, view().cluster), self, instanceIn(probe))', field: 'record' },
+  /* 0 */ { kind: 'assign', file, line: 81, column: 25, text: 'afterHistory(record, historyOf(history, probe), config.cluster.cib, true)', field: 'record' },
+  /* 1 */ { kind: 'assign', file, line: 98, column: 5, text: 'truth := max(truth, get({ taskStart: started, taskPromote: promoted }, task) ?? stopped)', field: 'truth' },
+  /* 2 */ { kind: 'assign', file, line: 128, column: 5, text: 'history := withAgentResult(history, job, AgentResult(status: statusDone, code: code, at: 0), true)', field: 'history' },
+  /* 3 */ { kind: 'assign', file, line: 130, column: 5, text: 'history.failures := [ f with { count: 1 } for f in history.failures where f.task == taskDemote and not config.remembers ]', field: 'history' },
+  /* 4 */ { kind: 'assign', file, line: 135, column: 5, text: 'history.histories := [ h with { entries: [o for o in h.entries where not o.isLastFailure] } for h in history.histories ]', field: 'history' },
+  /* 5 */ { kind: 'if', file, line: 139, column: 8, text: 'lost' },
+  /* 6 */ { kind: 'assign', file, line: 142, column: 7, text: 'record := afterDelivery( record, outcome(job, statusDone, code, 0, false), historyOf(history, probe), config.cluster.cib )', field: 'record' },
+  /* 7 */ { kind: 'assign', file, line: 181, column: 5, text: 'record := known', field: 'record' },
+  /* 8 */ { kind: 'assign', file, line: 182, column: 5, text: 'history := emptyHistory', field: 'history' },
+  /* 9 */ { kind: 'assign', file, line: 183, column: 5, text: 'queue := []', field: 'queue' },
+  /* 10 */ { kind: 'when', file, line: 84, column: 10, text: 'not isUnseen', reason: 'the probe comes first' },
+  /* 11 */ { kind: 'when', file, line: 85, column: 10, text: 'queue == [] or task == taskStop and queue[size(queue) - 1] != taskStop', reason: 'only a stop overtakes' },
+  /* 12 */ { kind: 'when', file, line: 86, column: 10, text: 'not isActivation(jobFor(task)) or refusalOf(view(), self, jobFor(task), self) == None', reason: 'the gate refuses it' },
+  /* 13 */ { kind: 'assign', file, line: 88, column: 5, text: 'record := afterBeginning(record, task, false)', field: 'record' },
+  /* 14 */ { kind: 'if', file, line: 89, column: 8, text: 'lost' },
+  /* 15 */ { kind: 'assign', file, line: 92, column: 7, text: 'history := withPendingOperation(history, jobFor(task))', field: 'history' },
+  /* 16 */ { kind: 'assign', file, line: 93, column: 7, text: 'queue := append(queue, task)', field: 'queue' },
+  /* 17 */ { kind: 'when', file, line: 102, column: 10, text: 'first(queue) is Some(task)', reason: 'no action is in flight' },
+  /* 18 */ { kind: 'when', file, line: 103, column: 10, text: 'not (isUnseen and conduct == IsMissing)', reason: 'an agent is assumed to be installed where its resource was started by hand' },
+  /* 19 */ { kind: 'assign', file, line: 105, column: 5, text: 'queue := drop(queue, 1)', field: 'queue' },
+  /* 20 */ { kind: 'assign', file, line: 106, column: 5, text: 'isUnseen := false', field: 'isUnseen' },
+  /* 21 */ { kind: 'if', file, line: 107, column: 8, text: 'conduct in { Works, FailsLate }' },
+  /* 22 */ { kind: 'assign', file, line: 109, column: 7, text: 'truth := min(truth, get({ taskStop: stopped, taskDemote: started }, task) ?? promoted)', field: 'truth' },
+  /* 23 */ { kind: 'when', file, line: 121, column: 10, text: 'queue == [] and historyOf(history, probe).entries != []', reason: 'no monitor runs' },
+  /* 24 */ { kind: 'assign', file, line: 123, column: 5, text: 'history := withPendingOperation(history, job)', field: 'history' },
+  /* 25 */ { kind: 'when', file, line: 152, column: 10, text: 'not isUnseen', reason: 'the probe comes first' },
+  /* 26 */ { kind: 'assign', file, line: 154, column: 20, text: 'history := afterCleanup(history, CleanupRequest(refresh: true), None)', field: 'history' },
+  /* 27 */ { kind: 'if', file, line: 155, column: 28, text: 'queue == []' },
+  /* 28 */ { kind: 'assign', file, line: 155, column: 42, text: 'history := withoutHistory(history, probe.name)', field: 'history' },
+  /* 29 */ { kind: 'assign', file, line: 166, column: 9, text: 'truth := stopped', field: 'truth' },
+  /* 30 */ { kind: 'assign', file, line: 169, column: 24, text: 'truth := stopped', field: 'truth' },
+  /* 31 */ { kind: 'assign', file, line: 170, column: 24, text: 'truth := min(truth, started)', field: 'truth' },
+  /* 32 */ { kind: 'if', file, line: 171, column: 27, text: 'queue == []' },
+  /* 33 */ { kind: 'assign', file, line: 172, column: 9, text: 'truth := promoted', field: 'truth' },
+  /* 34 */ { kind: 'assign', file, line: 173, column: 9, text: 'isUnseen := true', field: 'isUnseen' },
+  /* 35 */ { kind: 'assign', file, line: 174, column: 9, text: 'history := withPendingOperation(history, probe)', field: 'history' },
+  /* 36 */ { kind: 'assign', file, line: 175, column: 9, text: 'record := afterBeginning(record, taskMonitor, false)', field: 'record' },
+  /* 37 */ { kind: 'assign', file, line: 176, column: 9, text: 'queue := [taskMonitor]', field: 'queue' },
+  /* 38 */ { kind: 'when', file, line: 188, column: 10, text: 'truth <= role or config.errs', reason: 'the operator has checked' },
+  /* 39 */ { kind: 'when', file, line: 189, column: 10, text: 'objectionTo(confirmation, table(), view().cluster) == None', reason: 'the cluster objects' },
+  /* 40 */ { kind: 'assign', file, line: 190, column: 5, text: 'record := recordOf(applyConfirmation(table(), confirmation, view().cluster), self, instanceIn(probe))', field: 'record' },
 ]
 
 const rules: Rules<RoleWitnessConfig, RoleWitnessState> = {
@@ -566,7 +541,7 @@ const rules: Rules<RoleWitnessConfig, RoleWitnessState> = {
   draft: (before, write) => produce<RoleWitnessState, Open<RoleWitnessState>>(before, write),
 }
 
-/** spec/cluster/models/gate-roles.mu:58 */
+/** spec/cluster/models/gate-roles.mu:48 */
 export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   hears: ActionBegins | ActionEnds | MonitorRuns | RoleEventOccurs | OperatorConfirms,
   emits: never,
@@ -575,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: '82381aab038bae02e61bf9a5337e0604407930f049d0fb8200aab41e25ce2e45',
+  hash: '4b9eca71a5a5782bb274d521aa93747859791554787d494e69707ed8b73b59b2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, concat, emptySet, negate, pairs } from '../../../src/core/ops.ts'
+import { alter, concat, emptyMap, emptySet, get, negate, pairs, size, union } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -16,11 +16,30 @@ import {
   takeStep,
 } from '../../../src/core/reduce.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type CleanupRequest, afterCleanup } from '../../cluster/cleanup.ts'
 import { type GateView, type Refusal, refusalOf } from '../../cluster/gate.ts'
-import { emptyMemory, rememberDoubts, rememberOperation, rememberTransition } from '../../cluster/gate/memory.ts'
-import { type Cluster, booleanValue } from '../../cluster/messages.ts'
+import { type Objection, applyConfirmation, objectionTo } from '../../cluster/gate/confirmation.ts'
+import {
+  type Slot,
+  emptyMemory,
+  rememberDoubts,
+  rememberOperation,
+  rememberTransition,
+} from '../../cluster/gate/memory.ts'
+import { type RoleReport, rolesOfAbsent, rolesOfMember } from '../../cluster/gate/role-reports.ts'
+import {
+  type RoleBasis,
+  type RoleRecord,
+  afterBeginning,
+  afterHistory,
+  expectingArrival,
+  instanceIn,
+  recordOf,
+  setRecord,
+} from '../../cluster/gate/roles.ts'
+import { type Cluster, type RoleConfirmation, booleanValue } from '../../cluster/messages.ts'
 import { type Route, withMigrationRoute } from '../../cluster/migration.ts'
 import {
   frozen,
@@ -30,6 +49,7 @@ import {
   sized,
   ticketed,
   value,
+  withOnFail,
   withOption,
   withQuorumPolicy,
   withResourceOption,
@@ -40,17 +60,20 @@ import { withReplica } from '../../cluster/models/unowned.ts'
 import { probe } from '../../cluster/models/world.ts'
 import {
   type Ending,
+  type Instance,
   type Job,
   type Own,
   emptyHistory,
+  historyOf,
   nodeHistoryOf,
   withAgentResult,
   withPendingOperation,
 } from '../../cluster/outcomes.ts'
-import { asLost, asOnline, asShutDown, withNodeHistory } from '../../cluster/peers.ts'
-import type { Constraint, NodeEntry } from '../../policy/cib.ts'
+import { type Absence, asLost, asOnline, asShutDown, withNodeHistory } from '../../cluster/peers.ts'
+import type { Constraint, History, NodeEntry } from '../../policy/cib.ts'
 import {
   exitError,
+  exitInvalidParameter,
   exitNotInstalled,
   exitNotRunning,
   exitOk,
@@ -64,6 +87,7 @@ import {
   taskStop,
 } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
+import { promoted, started, stopped } from '../../policy/state.ts'
 import type { Value } from '../../policy/values.ts'
 
 /**
@@ -74,15 +98,16 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/gate-rules.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/gate-rules.mu:231 */
+/** spec/cluster/models/gate-rules.mu:368 */
 export type AskGate = Rec & { readonly kind: 'AskGate' }
 
 export const AskGateShape: RecordShape = { kind: 'record', name: 'AskGate', tag: true, fields: [] }
 
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory')
+const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory', 'roles')
 const Route$ = maker<Route>('source', 'target')
 const Places$ = maker<Constraint>('kind', '_1')
+const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 const NotConfigured$ = maker<Refusal>('kind')
 const NotMigratable$ = maker<Refusal>('kind')
 const NoMigrationToComplete$ = maker<Refusal>('kind')
@@ -92,14 +117,20 @@ const WrongRole$ = maker<Refusal>('kind')
 const WithoutTicket$ = maker<Refusal>('kind', 'ticket')
 const TicketIsGranted$ = maker<Refusal>('kind', 'ticket')
 const WithoutQuorum$ = maker<Refusal>('kind')
-const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
+const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
+const RoleConfirmation$ = maker<RoleConfirmation>('resource', 'number', 'node', 'role')
+const RoleRecord$ = maker<RoleRecord>('role', 'basis')
+const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
+const FromResults$ = maker<RoleBasis>('kind')
+const Absence$ = maker<Absence>('seq', 'clean', 'active')
+const ArrivalExpected$ = maker<RoleBasis>('kind')
 
-/** spec/cluster/models/gate-rules.mu:21 */
+/** spec/cluster/models/gate-rules.mu:27 */
 export function jobFor(task: string): Job {
   return task === taskMonitor ? probe : alter(probe, { task, expected: exitOk })
 }
 
-/** A quorate cluster that has found `web` stopped on all nodes. (spec/cluster/models/gate-rules.mu:24) */
+/** A quorate cluster that has found `web` stopped on all nodes. (spec/cluster/models/gate-rules.mu:30) */
 export function probed(given2: Cluster): GateView {
   const history = withAgentResult(
     emptyHistory,
@@ -116,21 +147,22 @@ export function probed(given2: Cluster): GateView {
     rebooting: emptySet<NodeId>(),
     excused: emptySet<NodeId>(),
     memory: emptyMemory,
+    roles: emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
   })
 }
 
 /**
  * Records an operation, which is pending if it has no exit code. A migration goes to node 2.
- * (spec/cluster/models/gate-rules.mu:31)
+ * (spec/cluster/models/gate-rules.mu:37)
  */
 export function ran(view: GateView, node: NodeId, task: string, code: number | null): GateView {
   let view2: GateView = view
-  const h = valueAt(view2.cluster.hosts, node, '32:11')
+  const h = valueAt(view2.cluster.hosts, node, '38:11')
   const job = jobFor(task)
   view2 = alter(view2, {
     memory: rememberOperation(view2.memory, view2.cluster, job, task === taskMigrateTo ? 2 : node),
   })
-  let history: Own = withPendingOperation(nodeHistoryOf(itemAt(view2.cluster.cib.nodes, h, '35:52')), job)
+  let history: Own = withPendingOperation(nodeHistoryOf(itemAt(view2.cluster.cib.nodes, h, '41:52')), job)
   if (task === taskMigrateTo) {
     history = withMigrationRoute(history, job, Route$({ source: 'a', target: 'b' }), view2.cluster.cib)
   }
@@ -143,47 +175,57 @@ export function ran(view: GateView, node: NodeId, task: string, code: number | n
         nodes: replaceAt(
           view2.cluster.cib.nodes,
           h,
-          withNodeHistory(itemAt(view2.cluster.cib.nodes, h, '42:48'), history),
-          '42:3',
+          withNodeHistory(itemAt(view2.cluster.cib.nodes, h, '48:48'), history),
+          '48:3',
         ),
       }),
     }),
   })
+  const i = instanceIn(job)
+  let table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> = view2.roles ??
+    emptyMap<NodeId, SortedMap<Instance, RoleRecord>>()
+  const mayArrive = (get(view2.memory.unverified, job.name) ?? emptySet<Slot>()).items.some(slot => slot.node === node)
+  const begun = afterBeginning(recordOf(table, node, i), task, mayArrive)
+  table = setRecord(table, node, i, afterHistory(begun, historyOf(history, job), view2.cluster.cib, true))
+  if (task === taskMigrateTo) {
+    table = setRecord(table, 2, i, expectingArrival(recordOf(table, 2, i)))
+  }
+  view2 = alter(view2, { roles: table })
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:44 */
+/** spec/cluster/models/gate-rules.mu:57 */
 export function running(given2: Cluster): GateView {
   return ran(probed(given2), 1, taskStart, exitOk)
 }
 
-/** spec/cluster/models/gate-rules.mu:46 */
+/** spec/cluster/models/gate-rules.mu:59 */
 export function thirdLost(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
     cluster: alter(view2.cluster, {
       cib: alter(view2.cluster.cib, {
-        nodes: replaceAt(view2.cluster.cib.nodes, 2, asLost(itemAt(view2.cluster.cib.nodes, 2, '47:39')), '47:3'),
+        nodes: replaceAt(view2.cluster.cib.nodes, 2, asLost(itemAt(view2.cluster.cib.nodes, 2, '60:39')), '60:3'),
       }),
     }),
   })
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:49 */
+/** spec/cluster/models/gate-rules.mu:62 */
 export function thirdShutDown(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
     cluster: alter(view2.cluster, {
       cib: alter(view2.cluster.cib, {
-        nodes: replaceAt(view2.cluster.cib.nodes, 2, asShutDown(itemAt(view2.cluster.cib.nodes, 2, '50:43')), '50:3'),
+        nodes: replaceAt(view2.cluster.cib.nodes, 2, asShutDown(itemAt(view2.cluster.cib.nodes, 2, '63:43')), '63:3'),
       }),
     }),
   })
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:52 */
+/** spec/cluster/models/gate-rules.mu:65 */
 export function thirdUnprobed(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -192,8 +234,8 @@ export function thirdUnprobed(view: GateView): GateView {
         nodes: replaceAt(
           view2.cluster.cib.nodes,
           2,
-          asOnline(itemAt(view2.cluster.cib.nodes, 2, '53:41'), emptyHistory),
-          '53:3',
+          asOnline(itemAt(view2.cluster.cib.nodes, 2, '66:41'), emptyHistory),
+          '66:3',
         ),
       }),
     }),
@@ -201,7 +243,7 @@ export function thirdUnprobed(view: GateView): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:55 */
+/** spec/cluster/models/gate-rules.mu:68 */
 export function withTicket(view: GateView, standby: boolean): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -212,7 +254,7 @@ export function withTicket(view: GateView, standby: boolean): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:58 */
+/** spec/cluster/models/gate-rules.mu:71 */
 export function inDoubt(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -223,7 +265,7 @@ export function inDoubt(view: GateView): GateView {
 
 /**
  * Node 3 and the quorum are lost, and a transition has stopped or demoted `web` on node 1.
- * (spec/cluster/models/gate-rules.mu:63)
+ * (spec/cluster/models/gate-rules.mu:76)
  */
 export function recovering(view: GateView, task: string, newcomers: SortedSet<NodeId>): GateView {
   let view2: GateView = view
@@ -234,7 +276,7 @@ export function recovering(view: GateView, task: string, newcomers: SortedSet<No
   return view2
 }
 
-/** Node 3 is a satellite, for which `web` has a location. (spec/cluster/models/gate-rules.mu:71) */
+/** Node 3 is a satellite, for which `web` has a location. (spec/cluster/models/gate-rules.mu:84) */
 export function located(score: number, discovery: string): Cluster {
   let cluster: Cluster = preferring(sized(3), 0, 'c')
   cluster = alter(cluster, {
@@ -242,17 +284,17 @@ export function located(score: number, discovery: string): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         2,
-        alter(itemAt(cluster.cib.nodes, 2, '73:3'), {
+        alter(itemAt(cluster.cib.nodes, 2, '86:3'), {
           permanent: concat(
-            itemAt(cluster.cib.nodes, 2, '73:37').permanent,
+            itemAt(cluster.cib.nodes, 2, '86:37').permanent,
             set(mapOf<string, Value>([['#satellite', booleanValue(true)]])),
           ),
         }),
-        '73:3',
+        '86:3',
       ),
     }),
   })
-  const it = itemAt(cluster.cib.constraints, 0, '74:6')
+  const it = itemAt(cluster.cib.constraints, 0, '87:6')
   if (it.kind === 'Places') {
     const { _1: l } = it
     const location = alter(l, { score, discovery })
@@ -263,7 +305,7 @@ export function located(score: number, discovery: string): Cluster {
   return cluster
 }
 
-/** spec/cluster/models/gate-rules.mu:80 */
+/** spec/cluster/models/gate-rules.mu:93 */
 export function twoOfThree(unique: boolean): Cluster {
   let cluster: Cluster = promotable(sized(3), false)
   cluster = alter(cluster, {
@@ -271,35 +313,42 @@ export function twoOfThree(unique: boolean): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '82:3'), {
+        alter(itemAt(cluster.cib.resources, 0, '95:3'), {
           meta: set(mapOf<string, Value>([['clone-max', numeric(2)], ['globally-unique', booleanValue(unique)]])),
         }),
-        '82:3',
+        '95:3',
       ),
     }),
   })
   return cluster
 }
 
-/** spec/cluster/models/gate-rules.mu:86 */
+/**
+ * The verdict of rings with and without records of roles. If they differ, it is one that no example expects.
+ * (spec/cluster/models/gate-rules.mu:100)
+ */
 export function verdict(view: GateView, node: NodeId, task: string): Refusal | null {
-  return refusalOf(view, node, jobFor(task), task === taskMigrateTo ? 2 : node)
+  const target: NodeId = task === taskMigrateTo ? 2 : node
+  const refusal = refusalOf(view, node, jobFor(task), target)
+  return same(refusal, refusalOf(alter(view, { roles: null }), node, jobFor(task), target))
+    ? refusal
+    : MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: emptySet<NodeId>() })
 }
 
-/** spec/cluster/models/gate-rules.mu:88 */
+/** spec/cluster/models/gate-rules.mu:107 */
 export function startOf(view: GateView, name2: string, number2: number | null): Refusal | null {
   return refusalOf(view, 1, alter(jobFor(taskStart), { name: name2, number: number2 }), 1)
 }
 
 /**
  * A refusal, the one that is expected, and the verdict on the case that must be admitted.
- * (spec/cluster/models/gate-rules.mu:92)
+ * (spec/cluster/models/gate-rules.mu:111)
  */
 export function differ(refused: Refusal | null, expected: Refusal, admitted: Refusal | null): boolean {
   return same(refused, expected) && admitted === null
 }
 
-/** spec/cluster/models/gate-rules.mu:95 */
+/** spec/cluster/models/gate-rules.mu:114 */
 export function wrongExamples(): SortedSet<string> {
   const plain = probed(sized(3))
   const guest = running(migrating(sized(3)))
@@ -512,6 +561,209 @@ export function wrongExamples(): SortedSet<string> {
   return setOf<string>(pairs(examples).filter(([name2, right]) => !right).map(([name2, right]) => name2))
 }
 
+/** spec/cluster/models/gate-rules.mu:250 */
+export function firstRefreshed(view: GateView): GateView {
+  let view2: GateView = view
+  const node = itemAt(view2.cluster.cib.nodes, 0, '251:14')
+  view2 = alter(view2, {
+    cluster: alter(view2.cluster, {
+      cib: alter(view2.cluster.cib, {
+        nodes: replaceAt(
+          view2.cluster.cib.nodes,
+          0,
+          withNodeHistory(
+            node,
+            afterCleanup(
+              nodeHistoryOf(node),
+              CleanupRequest$({ resource: null, node: null, alone: false, refresh: true, task: null, interval: null }),
+              null,
+            ),
+          ),
+          '252:3',
+        ),
+      }),
+    }),
+  })
+  return view2
+}
+
+/** spec/cluster/models/gate-rules.mu:257 */
+export function reprobed(view: GateView, code: number): GateView {
+  return ran(firstRefreshed(view), 1, taskMonitor, code)
+}
+
+/** spec/cluster/models/gate-rules.mu:259 */
+export function claim(node: NodeId, role: number): RoleConfirmation {
+  return RoleConfirmation$({ resource: 'web', number: null, node, role })
+}
+
+/** spec/cluster/models/gate-rules.mu:261 */
+export function confirmed(view: GateView, role: number): GateView {
+  let view2: GateView = view
+  view2 = alter(view2, {
+    roles: applyConfirmation(
+      view2.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
+      claim(1, role),
+      view2.cluster,
+    ),
+  })
+  return view2
+}
+
+/** spec/cluster/models/gate-rules.mu:264 */
+export function objectionOn(view: GateView, node: NodeId): Objection | null {
+  return objectionTo(
+    claim(node, stopped),
+    view.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
+    view.cluster,
+  )
+}
+
+/**
+ * Whether node 3 is refused an action for the sake of this holder, which a ring before `rolesProtocol` overlooks.
+ * (spec/cluster/models/gate-rules.mu:268)
+ */
+export function isRemembered(view: GateView, task: string, holder: NodeId): boolean {
+  return differ(
+    refusalOf(view, 3, jobFor(task), 3),
+    MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([holder]) }),
+    refusalOf(alter(view, { roles: null }), 3, jobFor(task), 3),
+  )
+}
+
+/** spec/cluster/models/gate-rules.mu:275 */
+export function reportOfThird(role: number, basis: RoleBasis): RoleReport {
+  return RoleReport$({
+    roles: mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
+      [[3, mapOf<Instance, RoleRecord>([[instanceIn(probe), RoleRecord$({ role, basis })]])]],
+    ),
+    mayHaveForgotten: false,
+  })
+}
+
+/**
+ * Whether node 1's record of the absent node 3 from ring 4 survives, if node 2 has none.
+ * (spec/cluster/models/gate-rules.mu:279)
+ */
+export function outweighs(seq: number, clean: boolean): boolean {
+  return size(
+    rolesOfAbsent(
+      mapOf<NodeId, RoleReport>([[1, reportOfThird(promoted, FromResults$({ kind: 'FromResults' }))]]),
+      3,
+      mapOf<NodeId, Absence>(
+        [
+          [1, Absence$({ seq: 4, clean: false, active: List.of<History>() })],
+          [2, Absence$({ seq, clean, active: List.of<History>() })],
+        ],
+      ),
+    ),
+  ) !==
+    0
+}
+
+/** spec/cluster/models/gate-rules.mu:287 */
+export function wrongRoleExamples(): SortedSet<string> {
+  const clone = ran(running(withOnFail(promotable(sized(3), false), taskStop, 0, 'block')), 3, taskStart, exitOk)
+  const primary = ran(clone, 1, taskPromote, exitOk)
+  const blocked = ran(reprobed(primary, exitError), 1, taskStop, exitError)
+  const plain = running(sized(3))
+  const missing = reprobed(plain, exitNotInstalled)
+  const leaving = ran(running(migrating(sized(3))), 1, taskMigrateTo, null)
+  const unprobed = ran(
+    running(withOption(promotable(sized(3), false), 'enable-startup-probes', false)),
+    1,
+    taskPromote,
+    exitOk,
+  )
+  const examples = mapOf<string, boolean>(
+    [
+      ['a failed probe and a blocked stop', isRemembered(blocked, taskPromote, 1)],
+      [
+        'a blocked stop after a demotion',
+        verdict(ran(ran(primary, 1, taskDemote, exitOk), 1, taskStop, exitError), 3, taskPromote) === null,
+      ],
+      [
+        'a missing agent',
+        isRemembered(reprobed(primary, exitNotInstalled), taskPromote, 1) && isRemembered(missing, taskStart, 1),
+      ],
+      ['rejected parameters', isRemembered(reprobed(plain, exitInvalidParameter), taskStart, 1)],
+      [
+        'an ignored recurring monitor',
+        isRemembered(reprobed(probed(withOnFail(sized(3), taskMonitor, 1000, 'ignore')), exitError), taskStart, 1),
+      ],
+      [
+        'an ignored probe',
+        isRemembered(reprobed(running(withOnFail(sized(3), taskMonitor, 0, 'ignore')), exitError), taskStart, 1),
+      ],
+      [
+        'an ignored stop',
+        verdict(ran(running(withOnFail(sized(3), taskStop, 0, 'ignore')), 1, taskStop, exitError), 3, taskStart) ===
+          null,
+      ],
+      [
+        'a refresh without probes',
+        isRemembered(firstRefreshed(running(withOption(sized(3), 'enable-startup-probes', false))), taskStart, 1),
+      ],
+      [
+        'a start of a promoted instance',
+        differ(
+          verdict(unprobed, 1, taskStart),
+          WrongRole$({ kind: 'WrongRole' }),
+          verdict(firstRefreshed(unprobed), 1, taskStart),
+        ),
+      ],
+      [
+        'requires=quorum',
+        isRemembered(running(withResourceOption(sized(3), 'requires', value('quorum', null, null))), taskStart, 1),
+      ],
+      [
+        'a missing agent after a migration',
+        isRemembered(
+          ran(ran(ran(leaving, 2, taskMonitor, exitNotRunning), 1, taskStop, exitOk), 2, taskMonitor, exitNotInstalled),
+          taskStart,
+          2,
+        ),
+      ],
+      [
+        'a confirmation',
+        objectionOn(blocked, 1) === null && verdict(confirmed(blocked, started), 3, taskPromote) === null,
+      ],
+      [
+        'a confirmation of too little',
+        isRemembered(confirmed(missing, started), taskStart, 1) &&
+          verdict(confirmed(missing, stopped), 3, taskStart) === null,
+      ],
+      ['a confirmation for a lost node', objectionOn(thirdLost(plain), 3) === 'NodeUnaccountedFor'],
+      ['a confirmation of a healthy resource', objectionOn(plain, 1) === 'SeenInHigherRole'],
+      ['a confirmation during a migration', objectionOn(leaving, 2) === 'OperationInFlight'],
+      [
+        'records of an absent node',
+        outweighs(3, true) && outweighs(4, false) && !outweighs(4, true) && !outweighs(5, false),
+      ],
+      [
+        'records of a member',
+        size(
+          rolesOfMember(
+            mapOf<NodeId, RoleReport>([[1, reportOfThird(started, FromResults$({ kind: 'FromResults' }))]]),
+            3,
+            setOf<string>(['web']),
+          ),
+        ) ===
+          0 &&
+          size(
+            rolesOfMember(
+              mapOf<NodeId, RoleReport>([[1, reportOfThird(started, ArrivalExpected$({ kind: 'ArrivalExpected' }))]]),
+              3,
+              setOf<string>(['web']),
+            ),
+          ) !==
+            0,
+      ],
+    ],
+  )
+  return setOf<string>(pairs(examples).filter(([name2, right]) => !right).map(([name2, right]) => name2))
+}
+
 export interface GateExaminerConfig {}
 
 export interface GateExaminerState {
@@ -547,10 +799,10 @@ function react(name: string): Reaction<GateExaminerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate-rules.mu:237 */
+/** spec/cluster/models/gate-rules.mu:374 */
 function onAskGate(x: GateExaminerWork): void {
   const { state } = x
-  state.wrong = x.wrote(0, wrongExamples())
+  state.wrong = x.wrote(0, union(wrongExamples(), wrongRoleExamples()))
 }
 
 const settings: Settings<GateExaminerConfig> = {
@@ -560,7 +812,7 @@ const settings: Settings<GateExaminerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 237, column: 16, text: 'wrong := Some(wrongExamples())', field: 'wrong' },
+  /* 0 */ { kind: 'assign', file, line: 374, column: 16, text: 'wrong := Some(wrongExamples() + wrongRoleExamples())', field: 'wrong' },
 ]
 
 const rules: Rules<GateExaminerConfig, GateExaminerState> = {
@@ -572,7 +824,7 @@ const rules: Rules<GateExaminerConfig, GateExaminerState> = {
   draft: (before, write) => produce<GateExaminerState, Open<GateExaminerState>>(before, write),
 }
 
-/** spec/cluster/models/gate-rules.mu:233 */
+/** spec/cluster/models/gate-rules.mu:370 */
 export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   hears: AskGate,
   emits: never,
@@ -581,7 +833,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'e9e4e3d4dfb198752ee14d6f98c79113fd2a1d4268d3827ce4be22ebbf51010a',
+  hash: '3991071f981b604c0ad791405821235700879ed9cd629478100e9346cfc285da',
   config: settings.fields,
   phases: [],
   state: rules.state,

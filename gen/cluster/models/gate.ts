@@ -38,7 +38,7 @@ import {
 
 const file = 'spec/cluster/models/gate.mu'
 
-/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:120) */
+/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:127) */
 export type Mislead = Rec & { readonly kind: 'Mislead' }
 
 export const MisleadShape: RecordShape = { kind: 'record', name: 'Mislead', tag: true, fields: [] }
@@ -201,7 +201,7 @@ export const Refusals: Machine<RefusalsConfig, RefusalsState> = {
   kind: 'monitor',
   name: 'Refusals',
   module: 'cluster/models/gate',
-  hash: '25f5dd3c8ca83b0e1d75bd22db50318a3794d15eb5c621958f8f2ff7125e3809',
+  hash: 'b8a7f871b7b134a6521fc9ccaac22aa30c35b33f60c55bafa13137e2df65f5b9',
   config: settingsOfRefusals.fields,
   phases: [],
   state: rulesOfRefusals.state,
@@ -250,7 +250,7 @@ function reactOfMisleader(name: string): Reaction<MisleaderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate.mu:123 */
+/** spec/cluster/models/gate.mu:130 */
 function onMislead(x: MisleaderWork): void {
   x.emit(Announced$({
     kind: 'Announced',
@@ -278,7 +278,7 @@ const rulesOfMisleader: Rules<MisleaderConfig, MisleaderState> = {
   draft: (before, write) => produce<MisleaderState, Open<MisleaderState>>(before, write),
 }
 
-/** spec/cluster/models/gate.mu:122 */
+/** spec/cluster/models/gate.mu:129 */
 export const Misleader: Machine<MisleaderConfig, MisleaderState, {
   hears: Mislead,
   emits: Announced,
@@ -287,7 +287,7 @@ export const Misleader: Machine<MisleaderConfig, MisleaderState, {
   kind: 'machine',
   name: 'Misleader',
   module: 'cluster/models/gate',
-  hash: 'ceaf73c65356cbd686af947d77c39e46a425fa942803b99da07fdf31c050dccc',
+  hash: '216d55983f083cb581beebd7279ae06c4b1ef86f496acf228e5145f25d3f3ed2',
   config: settingsOfMisleader.fields,
   phases: [],
   state: rulesOfMisleader.state,

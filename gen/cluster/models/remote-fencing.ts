@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'b25554b7e66b7ce331bd239e812a9628ae3275f85523fcea095571abfde00ef4',
+  hash: 'abdb1e701a790c420639ec90a1f3c8456e0670a4ef51ae010e09f0c9f789d1de',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '2c708b25ffa693fb57d211843ca1e86690c6408d867c4407bda89afaa9afaf7a',
+  hash: '28d4ad223b0f556ef6236bfae742ac121345ff5485244569bf0f7cd232a79f4c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '898311d4258c8cc254b068712b3cf267191efd338fb2e8163861e5ad97a57822',
+  hash: '9c3cd4f31a1591933b0a7f410f07523cc22a981c5c8bd24c75ff3d455473b7d0',
   config: settings.fields,
   phases: [],
   state: rules.state,

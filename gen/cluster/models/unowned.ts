@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '758ebfd8c3174b9875d05e7ccca76a728cba0cbaedfc5056e97e04191e60697b',
+  hash: '409050952ad11c58567cf53dfc67241155433cc6b08e88a67263e007ed946b1a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '36ec73bb09f049a348ca922fd7a0814ccaa646b0424e1356ec29ae014dd2c18e',
+  hash: 'ada0c9bcd7a726bb99cc1e9cf8cfafead170a4e04d1d352056c9005278230883',
   config: settings.fields,
   phases: [],
   state: rules.state,

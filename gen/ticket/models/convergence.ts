@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'ab9af5d41f54227b10b772cea4cca1258448ce51857e45c69c527c7fc43123ac',
+  hash: '230e9eb4bfac6d30b54495d2b55ae7328660d0b5cc8d48f9e15b37c5ace67950',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '2badaeede08dbb69b6a45f6d78f07b1d20d786edec078be7320c48cd0a6d1058',
+  hash: '9985830e750b7c608e16342afdb0fbb785e8afa701ea8d21728b8dcbac260a97',
   config: settings.fields,
   phases: [],
   state: rules.state,

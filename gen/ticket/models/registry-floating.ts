@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '985b13ef7d8ce35c516f09fe26c126bb0acde125d3fe91217d0619a3e3f81a60',
+  hash: 'c8310bcf6776030be3f108a967cdb4b846dd328c43dd97f5a0b5a0967c957256',
   config: settings.fields,
   phases: [],
   state: rules.state,

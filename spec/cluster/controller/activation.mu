@@ -2,7 +2,7 @@
 
 use policy/ocf: taskMigrateTo
 use policy/state: stopped
-use cluster/gate: ActivationRefused, GateView, Refusal, isActivation, refusalOf
+use cluster/gate: ActivationRefused, GateView, Refusal, isActivation, refusalOf, stopDueBeforeUnfencing
 use cluster/gate/limits: recoverableRole
 use cluster/gate/memory: GateMemory, emptyMemory, rememberOperation
 use cluster/messages: Announce, nodesBeingRebooted, withTransientAttributes
@@ -58,6 +58,14 @@ part of Controller {
     if isGated { rememberOperation(memory, replica.cluster, job, target) }
     raiseRole(node, job, target)
     return true
+  }
+
+  /// Drops the step of an unfencing that the gate refuses.
+  routine guardUnfencing(host: int, id: int) {
+    let node = nodeAt(host)
+    when stopDueBeforeUnfencing(gateView(), node) is Some(job) else "no failed instance is left there"
+    emit ActivationRefused(node, job: job, refusal: ActiveWhileIsolated)
+    dropRefused(id, RefusedAction(node: node, job: job, refusal: ActiveWhileIsolated))
   }
 
   /// Removes a refused step and those that wait for it. The rest of the transition continues.

@@ -4,16 +4,17 @@
 /// step, and aborts the transition if the result was not expected.
 
 use policy/ocf: taskMigrateFrom, taskPromote
-use cluster/outcomes: Job, AgentResult, isNewFailure, mustRecord, sameResource, withUnfencedMark,
-  withOutdatedParameters, failed
+use cluster/outcomes: Job, AgentResult, isNewFailure, lastAction, outcomesOf, mustRecord, sameResource,
+  withUnfencedMark, withOutdatedParameters, failed
 use cluster/agent-calls: foundActive
 use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
-use cluster/migration: Route, concerns, continuations, isReprobe
+use cluster/migration: Route, concerns, continuations, isReprobe, repeatsFailedProbe
 use cluster/peers: asFenced
 use cluster/rejoining: isSurvivor, withoutProbeFirst
 use cluster/steps: StepCommand, hostOf, withPredecessors
 use cluster/planner/replanning: replansAtResult
+use cluster/versions: rolesProtocol
 use cluster/messages: Announce, FencedAlive, Finished, Drain
 
 part of Controller {
@@ -24,14 +25,17 @@ part of Controller {
         reports[from].own := afterResult(reports[from].own, job, ending)
       }
       Some(h) => {
+        let previous = lastAction(outcomesOf(hostHistory(h), job))
         setHostHistory(h, afterResult(hostHistory(h), job, notBackdated(job, ending)))
         updateRole(from, job, ending)
         replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
         let command: StepCommand = RunOperation(host: h, job: job)
         let mine = get(index.flying, command) ?? {}
         let reprobe = exists id in mine: isReprobe(steps[id])
+        // Where the agent is missing, each such probe fails alike. Another transition would only repeat it.
+        let isKnownFailure = reprobe and ringProtocol >= rolesProtocol and repeatsFailedProbe(previous, ending)
         finish(mine)
-        if mine != {} and not failed(job, ending) {
+        if mine != {} and not failed(job, ending) or isKnownFailure {
           followMigration(job, reprobe, get(routes, min(mine)))
         }
         // Such a probe has the parameters of the migration, which the CIB may have changed since.
@@ -40,6 +44,7 @@ part of Controller {
           if from == self { own := withOutdatedParameters(own, { job.name }) }
         }
         if job.task == taskPromote and failed(job, ending) { noteFailedPromotion(from, job.name) }
+        when not isKnownFailure else "the plan has allowed for this result"
         arrange(replansAtResult(h, job, ending, mine != {}, hostHistory(h), steps, ringProtocol))
       }
     }

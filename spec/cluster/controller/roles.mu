@@ -34,7 +34,7 @@ part of Controller {
 
   /// `target` is as in `refusalOf`.
   routine raiseRole(node: Node, job: Job, target: Node) {
-    when cancelsMonitors(job) and job.class != "stonith" else "the operation changes no role"
+    when job.class != "stonith" and cancelsMonitors(job) else "the operation changes no role"
     let i = instanceIn(job)
     let mayArrive = Slot(node: node, number: job.number) in get(memory.unverified, job.name) ?? {}
     setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))

@@ -324,6 +324,7 @@ part of Controller {
     }
     match step.command {
       RunOperation(h, job) => beginOperation(h, job, Some(id))
+      FenceNode(h, "on") => guardUnfencing(h, id)
       CancelOperation(h, job) => {
         setHostHistory(h, withoutMonitor(hostHistory(h), job))
         commandSatellite(h, CancelJob(job))

@@ -194,3 +194,13 @@ fn monitoredByRole(inout given: Cluster) {
     for role in promotableRoles
   ]
 }
+
+/// Adds an operation with this `on-fail` to the last resource.
+fn withOnFail(inout cluster: Cluster, task: text, interval: int, policy: text) {
+  let e = size(cluster.cib.resources) - 1
+  let values = { "on-fail": value(policy, None, None) }
+  cluster.cib.resources[e].operations := append(
+    cluster.cib.resources[e].operations,
+    Operation(name: task, interval: interval, role: unknown, values: values, blocks: [])
+  )
+}

@@ -7,8 +7,9 @@ use totem/recording: Unrecorded
 use totem/types: Regular
 use cluster/properties: Activity, Role, activated, deactivated, withinLimit
 use policy/unpack/resources: promotedMax
-use policy/state: SchedulerState, topOf
+use policy/state: SchedulerState, topOf, stopped
 use cluster/controller: ReadyToExit
+use cluster/gate/confirmation: ConfirmationDecided
 use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned, Replica
 use cluster/outcomes: NodeHistory, lastAction
 use cluster/fencer: CallFenceAgent, FencingOver
@@ -108,6 +109,11 @@ monitor RecordedActivity {
       where target in nodes and target not in unrecorded
     ] { declaredOff := activated(declaredOff, role, target) }
     clear(target)
+  }
+  on ConfirmationDecided(confirmation, instances) at node {
+    let names = { i.name for i in instances }
+    let ended = { r for r in keys(active) where r.resource in names and (r.promoted or confirmation.role == stopped) }
+    active := deactivated(active, ended, confirmation.node)
   }
   on Regular at node {
     for role in [

@@ -2,10 +2,9 @@
 ///
 /// Agents may fail in any way and at any point, but a success and the role that a monitor reports are true. So is a confirmation.
 
-use policy/cib: Operation
 use policy/ocf: exitError, exitNotInstalled, exitOk, monitorFindings, statusDone, taskDemote, taskMonitor, taskPromote,
   taskStart, taskStop
-use policy/state: promoted, started, stopped, unknown
+use policy/state: promoted, started, stopped
 use cluster/cleanup: CleanupRequest, afterCleanup
 use cluster/gate: GateView, highestRoleAt, isActivation, refusalOf
 use cluster/gate/confirmation: applyConfirmation, objectionTo
@@ -18,19 +17,10 @@ use cluster/messages: Cluster, RoleConfirmation
 use cluster/outcomes: AgentResult, Job, NodeHistory, emptyHistory, historyOf, outcome, withAgentResult,
   withPendingOperation, withoutHistory
 use cluster/peers: asOnline
-use cluster/models/cibs: promotable, sized, value, withOption
+use cluster/models/cibs: promotable, sized, withOnFail, withOption
 use cluster/models/gate-rules: jobFor
 use cluster/models/world: probe
 
-/// Adds an operation with this `on-fail` to the last resource.
-fn withOnFail(inout cluster: Cluster, task: text, interval: int, policy: text) {
-  let e = size(cluster.cib.resources) - 1
-  let values = { "on-fail": value(policy, None, None) }
-  cluster.cib.resources[e].operations := append(
-    cluster.cib.resources[e].operations,
-    Operation(name: task, interval: interval, role: unknown, values: values, blocks: [])
-  )
-}
 fn blockingClone(count: int): Cluster =
   withOnFail(withOnFail(promotable(sized(count), false), taskStop, 0, "block"), taskMonitor, 1_000, "ignore")
 

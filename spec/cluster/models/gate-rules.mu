@@ -2,17 +2,23 @@
 /// with the nearest case that is admitted.
 
 use policy/cib: Location
-use policy/ocf: exitError, exitNotInstalled, exitNotRunning, exitOk, statusDone, taskDemote, taskMigrateFrom,
-  taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
+use policy/ocf: exitError, exitInvalidParameter, exitNotInstalled, exitNotRunning, exitOk, statusDone, taskDemote,
+  taskMigrateFrom, taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
 use policy/scores: infinity
 use cluster/gate: GateView, Refusal, refusalOf
 use cluster/gate/memory: emptyMemory, rememberDoubts, rememberOperation, rememberTransition
-use cluster/messages: Cluster, booleanValue
+use policy/state: promoted, started, stopped
+use cluster/cleanup: CleanupRequest, afterCleanup
+use cluster/gate/confirmation: Objection, applyConfirmation, objectionTo
+use cluster/gate/role-reports: RoleReport, rolesOfAbsent, rolesOfMember
+use cluster/gate/roles: RoleBasis, RoleRecord, afterBeginning, afterHistory, expectingArrival, instanceIn, recordOf,
+  setRecord
+use cluster/messages: Cluster, RoleConfirmation, booleanValue
 use cluster/migration: Route, withMigrationRoute
-use cluster/outcomes: AgentResult, Job, emptyHistory, nodeHistoryOf, withAgentResult, withPendingOperation
-use cluster/peers: asLost, asOnline, asShutDown, withNodeHistory
-use cluster/models/cibs: frozen, preferring, promotable, set, sized, ticketed, value, withOption, withQuorumPolicy,
-  withResourceOption
+use cluster/outcomes: AgentResult, Job, emptyHistory, historyOf, nodeHistoryOf, withAgentResult, withPendingOperation
+use cluster/peers: Absence, asLost, asOnline, asShutDown, withNodeHistory
+use cluster/models/cibs: frozen, preferring, promotable, set, sized, ticketed, value, withOnFail, withOption,
+  withQuorumPolicy, withResourceOption
 use cluster/models/migration: migrating
 use cluster/models/pairwise/features: numeric
 use cluster/models/unowned: withReplica
@@ -24,7 +30,7 @@ fn jobFor(task: text): Job = if task == taskMonitor then probe else probe with {
 fn probed(given: Cluster): GateView {
   let history = withAgentResult(emptyHistory, probe, AgentResult(status: statusDone, code: exitNotRunning, at: 0), true)
   let cib = given.cib with { quorate: true, nodes: [asOnline(n, history) for n in given.cib.nodes] }
-  return GateView(cluster: given with { cib: cib }, rebooting: {}, excused: {}, memory: emptyMemory)
+  return GateView(cluster: given with { cib: cib }, rebooting: {}, excused: {}, memory: emptyMemory, roles: Some({}))
 }
 
 /// Records an operation, which is pending if it has no exit code. A migration goes to node 2.
@@ -40,6 +46,13 @@ fn ran(inout view: GateView, node: Node, task: text, code: int?) {
     history := withAgentResult(history, job, AgentResult(status: statusDone, code: exit, at: 0), true)
   }
   view.cluster.cib.nodes[h] := withNodeHistory(view.cluster.cib.nodes[h], history)
+  let i = instanceIn(job)
+  var table = view.roles ?? {}
+  let mayArrive = exists slot in get(view.memory.unverified, job.name) ?? {}: slot.node == node
+  let begun = afterBeginning(recordOf(table, node, i), task, mayArrive)
+  setRecord(table, node, i, afterHistory(begun, historyOf(history, job), view.cluster.cib, true))
+  if task == taskMigrateTo { setRecord(table, 2, i, expectingArrival(recordOf(table, 2, i))) }
+  view.roles := Some(table)
 }
 fn running(given: Cluster): GateView = ran(probed(given), 1, taskStart, Some(exitOk))
 
@@ -83,8 +96,14 @@ fn twoOfThree(unique: bool): Cluster {
   return cluster
 }
 
-fn verdict(view: GateView, node: Node, task: text): Refusal? =
-  refusalOf(view, node, jobFor(task), if task == taskMigrateTo then 2 else node)
+/// The verdict of rings with and without records of roles. If they differ, it is one that no example expects.
+fn verdict(view: GateView, node: Node, task: text): Refusal? {
+  let target: Node = if task == taskMigrateTo then 2 else node
+  let refusal = refusalOf(view, node, jobFor(task), target)
+  return
+    if refusal == refusalOf(view with { roles: None }, node, jobFor(task), target) then refusal
+    else Some(MayBeActiveOn({}))
+}
 fn startOf(view: GateView, name: text, number: int?): Refusal? =
   refusalOf(view, 1, jobFor(taskStart) with { name: name, number: number }, 1)
 
@@ -228,13 +247,131 @@ fn wrongExamples(): set<text> {
   return { name for name, right in examples where not right }
 }
 
+fn firstRefreshed(inout view: GateView) {
+  let node = view.cluster.cib.nodes[0]
+  view.cluster.cib.nodes[0] := withNodeHistory(
+    node,
+    afterCleanup(nodeHistoryOf(node), CleanupRequest(refresh: true), None)
+  )
+}
+fn reprobed(view: GateView, code: int): GateView = ran(firstRefreshed(view), 1, taskMonitor, Some(code))
+
+fn claim(node: Node, role: int): RoleConfirmation =
+  RoleConfirmation(resource: "web", number: None, node: node, role: role)
+fn confirmed(inout view: GateView, role: int) {
+  view.roles := Some(applyConfirmation(view.roles ?? {}, claim(1, role), view.cluster))
+}
+fn objectionOn(view: GateView, node: Node): Objection? =
+  objectionTo(claim(node, stopped), view.roles ?? {}, view.cluster)
+
+/// Whether node 3 is refused an action for the sake of this holder, which a ring before `rolesProtocol` overlooks.
+fn isRemembered(view: GateView, task: text, holder: Node): bool =
+  differ(
+    refusalOf(view, 3, jobFor(task), 3),
+    MayBeActiveOn({ holder }),
+    refusalOf(view with { roles: None }, 3, jobFor(task), 3)
+  )
+
+fn reportOfThird(role: int, basis: RoleBasis): RoleReport =
+  RoleReport(roles: { 3: { instanceIn(probe): RoleRecord(role: role, basis: basis) } }, mayHaveForgotten: false)
+
+/// Whether node 1's record of the absent node 3 from ring 4 survives, if node 2 has none.
+fn outweighs(seq: int, clean: bool): bool =
+  rolesOfAbsent(
+    { 1: reportOfThird(promoted, FromResults) },
+    3,
+    { 1: Absence(seq: 4, clean: false, active: []), 2: Absence(seq: seq, clean: clean, active: []) }
+  )
+    != {}
+
+fn wrongRoleExamples(): set<text> {
+  let clone = ran(running(withOnFail(promotable(sized(3), false), taskStop, 0, "block")), 3, taskStart, Some(exitOk))
+  let primary = ran(clone, 1, taskPromote, Some(exitOk))
+  let blocked = ran(reprobed(primary, exitError), 1, taskStop, Some(exitError))
+  let plain = running(sized(3))
+  let missing = reprobed(plain, exitNotInstalled)
+  let leaving = ran(running(migrating(sized(3))), 1, taskMigrateTo, None)
+  let unprobed = ran(
+    running(withOption(promotable(sized(3), false), "enable-startup-probes", false)),
+    1,
+    taskPromote,
+    Some(exitOk)
+  )
+  let examples = {
+    "a failed probe and a blocked stop": isRemembered(blocked, taskPromote, 1),
+    "a blocked stop after a demotion": verdict(
+      ran(ran(primary, 1, taskDemote, Some(exitOk)), 1, taskStop, Some(exitError)),
+      3,
+      taskPromote
+    )
+      == None,
+    "a missing agent": isRemembered(reprobed(primary, exitNotInstalled), taskPromote, 1)
+      and isRemembered(missing, taskStart, 1),
+    "rejected parameters": isRemembered(reprobed(plain, exitInvalidParameter), taskStart, 1),
+    "an ignored recurring monitor": isRemembered(
+      reprobed(probed(withOnFail(sized(3), taskMonitor, 1_000, "ignore")), exitError),
+      taskStart,
+      1
+    ),
+    "an ignored probe": isRemembered(
+      reprobed(running(withOnFail(sized(3), taskMonitor, 0, "ignore")), exitError),
+      taskStart,
+      1
+    ),
+    "an ignored stop": verdict(
+      ran(running(withOnFail(sized(3), taskStop, 0, "ignore")), 1, taskStop, Some(exitError)),
+      3,
+      taskStart
+    )
+      == None,
+    "a refresh without probes": isRemembered(
+      firstRefreshed(running(withOption(sized(3), "enable-startup-probes", false))),
+      taskStart,
+      1
+    ),
+    "a start of a promoted instance": differ(
+      verdict(unprobed, 1, taskStart),
+      WrongRole,
+      verdict(firstRefreshed(unprobed), 1, taskStart)
+    ),
+    "requires=quorum": isRemembered(
+      running(withResourceOption(sized(3), "requires", value("quorum", None, None))),
+      taskStart,
+      1
+    ),
+    "a missing agent after a migration": isRemembered(
+      ran(
+        ran(ran(leaving, 2, taskMonitor, Some(exitNotRunning)), 1, taskStop, Some(exitOk)),
+        2,
+        taskMonitor,
+        Some(exitNotInstalled)
+      ),
+      taskStart,
+      2
+    ),
+    "a confirmation": objectionOn(blocked, 1) == None and verdict(confirmed(blocked, started), 3, taskPromote) == None,
+    "a confirmation of too little": isRemembered(confirmed(missing, started), taskStart, 1)
+      and verdict(confirmed(missing, stopped), 3, taskStart) == None,
+    "a confirmation for a lost node": objectionOn(thirdLost(plain), 3) == Some(NodeUnaccountedFor),
+    "a confirmation of a healthy resource": objectionOn(plain, 1) == Some(SeenInHigherRole),
+    "a confirmation during a migration": objectionOn(leaving, 2) == Some(OperationInFlight),
+    "records of an absent node": outweighs(3, true)
+      and outweighs(4, false)
+      and not outweighs(4, true)
+      and not outweighs(5, false),
+    "records of a member": rolesOfMember({ 1: reportOfThird(started, FromResults) }, 3, { "web" }) == {}
+      and rolesOfMember({ 1: reportOfThird(started, ArrivalExpected) }, 3, { "web" }) != {}
+  }
+  return { name for name, right in examples where not right }
+}
+
 signal AskGate
 
 machine GateExaminer {
   state {
     wrong: set<text>? = None
   }
-  on AskGate { wrong := Some(wrongExamples()) }
+  on AskGate { wrong := Some(wrongExamples() + wrongRoleExamples()) }
 }
 
 stack GateExaminers = GateExaminer

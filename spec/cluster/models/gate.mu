@@ -14,7 +14,7 @@ use cluster/properties: ActiveOnce, SoundPlans
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms
 use cluster/models/cibs: frozen, preferringB, sized
-use cluster/models/combined-faults: ClusterGuarantees
+use cluster/models/combined-faults: ClusterGuarantees, PairPromotes
 use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/properties: Pairwise
 use cluster/models/world: Command, Console, Controlled, FragileDisk, OperatorRequest, Trials, probe
@@ -113,6 +113,13 @@ model FrozenNewcomer of ClusterGuarantees {
   }
   monitors ActiveOnce, SoundPlans
   sometimes returns: 1.active and 1.neverQuorate == { 2 } and 1.idle
+  expect holds
+}
+
+/// The members exchange their records of roles, as daemons do, with races between all messages.
+model PairCarriesRoles of PairPromotes {
+  nodes members { Controller { carriesRoles: true } }
+  sometimes reported: exists n in members: keys(n.roleReports) - { n.id } != {}
   expect holds
 }
 

@@ -1,8 +1,7 @@
 /// Each clause of the gate left out, and faults in the comparison of plans.
 
 use cluster/controller: Controller
-use cluster/models/gate: ArbitraryPromotion, ArbitraryStart, ArbitraryStartWithTicket, FrozenNewcomer, FrozenProbe,
-  ReplicasDiverge
+use cluster/models/gate: ArbitraryStart, ArbitraryStartWithTicket, FrozenNewcomer, FrozenProbe, ReplicasDiverge
 use cluster/models/gate-rules: GateExaminer, GateRules
 use cluster/models/migration: MigrationDeletedAndRestored
 
@@ -22,13 +21,7 @@ mutant GateTrustsAbsentNodes of Controller on ArbitraryStart {
 
 /// A stop counts although it has failed.
 mutant GateTrustsEveryStop of Controller on ArbitraryStart {
-  change `t where t == taskStop => if succeeded then` to `t where t == taskStop => if true then`
-  caught by once
-}
-
-/// The start of a promoted instance makes it seem unpromoted.
-mutant GateLetsStartHideRole of Controller on ArbitraryPromotion {
-  change `present > role or` to ``
+  change `let counts = succeeded or` to `let counts = true or`
   caught by once
 }
 
@@ -47,6 +40,12 @@ mutant GateIgnoresOpposites of Controller on ArbitraryStartWithTicket {
 
 // ---------------------------------------------------------------- in the examples
 
+/// The start of a promoted instance makes it seem unpromoted.
+mutant GateLetsStartHideRole of GateExaminer on GateRules {
+  change `present > role and not rediscovers or` to ``
+  caught by asSpecified
+}
+
 /// A node counts as running nothing until its probe has begun.
 mutant GateTrustsUnprobedNodes of GateExaminer on GateRules {
   change `if isProbedOn(limits, node) and` to `if false and`
@@ -61,7 +60,7 @@ mutant GateTrustsEveryDemotion of GateExaminer on GateRules {
 
 /// The history of the target of a migration is trusted.
 mutant GateIgnoresArrivals of GateExaminer on GateRules {
-  change `if mayHaveArrived then` to `if false then`
+  change `if mayHaveArrived and` to `if false and`
   caught by asSpecified
 }
 
@@ -121,7 +120,7 @@ mutant GateAdmitsBannedSatellites of GateExaminer on GateRules {
 
 /// An action may overtake another in the history.
 mutant GateAdmitsBesidePending of GateExaminer on GateRules {
-  change `entriesAt(view, job, here): isActionEntry(o)` to `entriesAt(view, job, here): false`
+  change `hasPendingAction(entriesAt(view, job, here))` to `false`
   caught by asSpecified
 }
 
@@ -207,6 +206,6 @@ mutant RecoversFailedProbe of Controller on FrozenProbe {
 
 /// A resource that is deleted and configured again is started without the probes that follow a fencing.
 mutant ForgetsDeletedDoubt of Controller on MigrationDeletedAndRestored {
-  change `< gateProtocol { return configured }` to `<= gateProtocol { return configured }`
+  change `input.protocol < gateProtocol { return configured }` to `true { return configured }`
   caught by nothingRefused
 }

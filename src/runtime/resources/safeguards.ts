@@ -67,15 +67,19 @@ function refusalText(
   { node, job, refusal }: Pick<ActivationRefused, 'node' | 'job' | 'refusal'>,
   protocol: number,
 ): string {
+  const name = nameIn(cluster, node)
+  const action =
+    refusal.kind === 'ActiveWhileIsolated'
+      ? `to unfence ${name} before a stop of ${instanceOf(job)}`
+      : `${job.task} of ${instanceOf(job)} on ${name}`
   const advice = protocol >= rolesProtocol ? adviceFor(cluster, node, job, refusal) : ''
-  return printable(
-    `has refused ${job.task} of ${instanceOf(job)} on ${nameIn(cluster, node)}: ${reasonText(cluster, refusal)}${advice}`,
-  )
+  return printable(`has refused ${action}: ${reasonText(cluster, refusal)}${advice}`)
 }
 
 /** Names the confirmation that would end a refusal. */
 function adviceFor(cluster: Cluster, node: NodeId, job: Job, refusal: Refusal): string {
   if (refusal.kind === 'OppositeMayBeActive') return adviceText(refusal.resource, [], 'stopped')
+  if (refusal.kind === 'ActiveWhileIsolated') return adviceText(instanceOf(job), [nameIn(cluster, node)], 'stopped')
   if (refusal.kind === 'WrongRole' && job.task === taskStart)
     return adviceText(instanceOf(job), [nameIn(cluster, node)], 'unpromoted')
   if (refusal.kind !== 'MayBeActiveOn') return ''
@@ -109,6 +113,7 @@ function reasonText(cluster: Cluster, refusal: Refusal): string {
       { kind: 'MayBeActiveOn' },
       ({ nodes }) => `it may still have that role on ${abridgedList(nodes.items.map(id => nameIn(cluster, id)))}`,
     )
+    .with({ kind: 'ActiveWhileIsolated' }, () => 'it may still be active there')
     .exhaustive()
 }
 

@@ -183,7 +183,9 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
       configureNode(stack, machine.nodeid, {
         ...(isParent && { Parent: parentConfigOf(world) }),
         ...machineConfigs(conf),
-        ...(isOlder() && { Replicator: { ...machineConfigs(conf).Replicator, protocol: oldestProtocol } }),
+        ...(isOlder() && {
+          Replicator: { ...machineConfigs(conf).Replicator, protocol: world.setup.olderProtocol ?? oldestProtocol },
+        }),
         // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
         ControllerWords: { largestPart: 2000 },
         Controller: {

@@ -5,6 +5,7 @@ import { drawDay, drawEpisode, type Stage } from './draw-episodes.ts'
 import { drawLifeCycle } from './draw-life-cycle.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
 import { drawStorageFaults } from './draw-storage.ts'
+import { drawTrouble } from './draw-trouble.ts'
 import { type Fault, isDaemonFault, type Kind, kinds, type Trigger } from './schedule.ts'
 import { arbitrator, namesIn, replica, type Setup, type SiteSetup, satelliteName } from './setup.ts'
 
@@ -51,6 +52,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   for (const [i, site] of setup.sites.entries()) faults.push(...drawRingFaults(r.fork(10 + i), site, last))
   for (const site of setup.sites) faults.push(...drawStorageFaults(r.fork(20), site, duration))
   faults.push(...drawLifeCycle(r.fork(30), setup, faults, duration))
+  faults.push(...drawTrouble(r.fork(50), setup, duration))
   return admissible(setup, faults)
 }
 

@@ -1,3 +1,4 @@
+import { oldestProtocol, protocolVersion } from '../../../gen/cluster/versions.ts'
 import type { Random } from '../../core/random.ts'
 import { readBoothConf } from '../../formats/booth/booth-conf.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
@@ -112,12 +113,12 @@ export function drawSetup(r: Random): Setup {
     ordinaryDay,
     ...(satellites && { satellites }),
     ...(changing && { spares }),
-    ...(upgrades && { upgrades }),
+    ...(upgrades && { upgrades, olderProtocol: r.fork(41).between(oldestProtocol, protocolVersion - 1) }),
     ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated } }),
   }
 }
 
-/** The previous protocol has known faults with unfencing and fabric devices, so clusters that have those do not draw it. */
+/** The oldest protocol has known faults with unfencing and fabric devices, so clusters that have those do not draw it. */
 function drawUpgrades(r: Random, sites: readonly SiteSetup[]): Setup['upgrades'] {
   const isolates = sites.some(
     ({ cib, switches }) => cib.includes('unfencing') || [...switches.values()].some(one => one.path),

@@ -26,7 +26,7 @@ const both = (...given) => device('left', ...given) + device('right', ...given)
 async function play(
   devices,
   faults,
-  { constraints = '', wiring = {}, requests = [], web = dummy('web'), machines = spec } = {},
+  { constraints = '', wiring = {}, requests = [], web = dummy('web'), machines = spec, troubled } = {},
 ) {
   const cib = `<cib validate-with="pacemaker-3.7"><configuration><crm_config/><nodes/>
     <resources>${devices}${web}${dummy('other')}</resources>
@@ -44,7 +44,7 @@ async function play(
         )
       })
   }
-  const trial = drawTrial({ spec: machines, setup: { sites: [{ conf, cib, switches }], summary: '' } }, seed)
+  const trial = drawTrial({ spec: machines, setup: { sites: [{ conf, cib, switches }], summary: '', troubled } }, seed)
   const { violation } = await runSchedule({ ...trial, observe }, faults, line => lines.push(line))
   const calls = lines.flatMap(line => {
     const [, time, call] = /([\d.]+)s .*\b((?:on|off) of a3 by \w+)/.exec(line) ?? []
@@ -115,6 +115,19 @@ test.each(Object.keys(returns))('an isolated node that returns %s stops its reso
   expect(violation).toBeUndefined()
   expect(unfencesEarly(log)).toBe(false)
   expect(log).toMatch(/a3: \[is isolated.*a3: \[web is no longer active.*a3: \[is reconnected/s)
+})
+
+test('an isolated node whose probe finds no agent is not unfenced until its resource is stopped', async () => {
+  const missing = { at: 20_000, on: ['a3'], kind: 'agent-missing', subject: 'web', action: 'probe', ms: 30_000 }
+  const { violation, log } = await play(both('automatic', {}, provides), [killed, missing], {
+    troubled: 'web',
+    web: dummy('web') + dummy('mail'),
+    constraints: '<rsc_location id="back" rsc="mail" node="a3" score="100"/>',
+  })
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(
+    /refused to unfence a3 before a stop of web.*a3: \[web is no longer active.*a3: \[is reconnected/s,
+  )
 })
 
 test('without the rules for these returns, each unfences a node that runs the resource', async () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { protocolVersion } from '../../../gen/cluster/versions.ts'
 import { rec } from '../../core/value.ts'
 import { safeguards } from '../../runtime/resources/safeguards.ts'
 import { resourcesStatus } from '../../runtime/resources/status.ts'
@@ -39,7 +40,10 @@ test('a graph without orderings has its starts refused, shown, counted and made 
   let [notes, guards] = ['', undefined]
   const observe = world => {
     const [first] = world.machines
-    guards = safeguards({ cluster: () => clusterAt(first), log: () => (notes += notesAt(first)) })
+    guards = safeguards(
+      { cluster: () => clusterAt(first), log: () => (notes += notesAt(first)) },
+      () => protocolVersion,
+    )
     world.observers.push({
       handlerFor: ({ machine }, kind) => (machine === first ? guards.handlerFor(kind) : undefined),
     })
@@ -63,7 +67,7 @@ test('members whose plans differ say so, and form a new ring', async () => {
   expect(log).toMatch(/a1: a2 has computed another plan.*a1: formed ring \S+ with 1 2.*schedule: kill/s)
 })
 
-test('a member that is two releases behind stalls the ring, and is told the way', async () => {
+test('a member before the oldest protocol stalls the ring, and is told the way', async () => {
   const replicator = spec('Replicator')
   const configure = (self, given) => replicator.configure(self, self === 2 ? { ...given, protocol: 7 } : given)
   const { log } = await play(name => (name === 'Replicator' ? { ...replicator, configure } : spec(name)))

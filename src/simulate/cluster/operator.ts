@@ -1,12 +1,13 @@
 import type { Json } from '../../trace/values.ts'
 import { editedCib, type Version } from './cib.ts'
+import { isDoubted } from './conditions.ts'
 import { ticketAt } from './daemon-state.ts'
 import type { DryRuns } from './dry-runs.ts'
 import { createMarks } from './marks.ts'
 import { holdersOf } from './oracle.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
-import { isRunning, type Machine, memberOf, type Site, violate, type World } from './world.ts'
+import { isRunning, type Machine, memberOf, type Site, setInstance, violate, type World } from './world.ts'
 
 /** The simulated administrator, who sends commands to control sockets and records the answers. */
 export interface Operator {
@@ -130,6 +131,15 @@ export function createOperator(world: World, dryRuns: DryRuns): Operator {
     world.faults.delete(held)
   }
 
+  /** Stops a failed instance by hand, unless an agent is working on it, and confirms that. */
+  async function confirmStopped(machine: Machine, resource: string): Promise<void> {
+    if (!isDoubted(machine, resource) || [...machine.agents].some(one => one.instance === resource)) return
+    machine.revivals.delete(resource)
+    setInstance(world, machine, resource, undefined)
+    const body = { do: 'resources-confirm-role', resource, node: machine.name, role: 'stopped' }
+    await submit(machine, 'node', `confirm-stopped ${resource} ${machine.name}`, body)
+  }
+
   function command(fault: Fault, machine: Machine): (() => void) | undefined {
     const { kind, subject = '', action, amount } = fault
     const node = machine.name
@@ -146,6 +156,8 @@ export function createOperator(world: World, dryRuns: DryRuns): Operator {
         return void marks.editConditionally(machine)
       case 'confirm-fenced':
         return void confirmFenced(machine)
+      case 'confirm-stopped':
+        return void confirmStopped(machine, subject)
       case 'grant':
       case 'revoke':
         return void (world.setup.booth?.manual ? setManualTicket : setTicket)(machine, kind, subject)

@@ -9,6 +9,7 @@ import type { Spec } from './daemons.ts'
 import { isIsolated } from './fabric.ts'
 import type { Unit } from './schedule.ts'
 import { replica } from './setup.ts'
+import { isDueToTrouble } from './trouble.ts'
 import { type Machine, type Site, violate, type World } from './world.ts'
 
 type Activity = ActiveOnceState['active']
@@ -107,6 +108,8 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     exited: ({ machine, unit }) => unit === 'node' && sendToSite(machine, { kind: 'crash' }),
     handlerFor: ({ machine }, kind) => {
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
+      if (kind === 'ActivationRefused')
+        return signal => isDueToTrouble(world, signal as ActivationRefused) || sendToSite(machine, signal)
       const monitored = siteSignals.has(kind) && (kind === 'Execute' || !world.satellites.includes(machine))
       return monitored ? signal => sendToSite(machine, signal) : undefined
     },

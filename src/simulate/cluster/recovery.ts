@@ -17,6 +17,7 @@ import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
 import { type ExpectedCount, runnableIn } from './runnable.ts'
 import { reachDevices } from './setup.ts'
+import { memberShowingTrouble } from './trouble.ts'
 import { faultOn, isRunning, type Machine, type Site, setPower, violate, type World } from './world.ts'
 
 /** A machine is idle only if no agent, except recurring monitors, has ended on it for this time. */
@@ -31,6 +32,9 @@ interface Witnesses {
 
 /** Whether the clusters have recovered as far as the remaining faults allow. With `overdue`, it is a violation if not. */
 export function hasRecovered(world: World, { oracle, operator, canFence }: Witnesses, overdue: boolean): boolean {
+  // `on-fail` and the gate may keep the troubled resource down until the operator has repaired it.
+  if (world.setup.troubled && world.faults.size > 0) return true
+  if (!overdue && cleansUpTrouble(world, operator)) return false
   const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site)))
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
@@ -69,6 +73,17 @@ export function hasRecovered(world: World, { oracle, operator, canFence }: Witne
   return true
 }
 
+/** Has the operator clean up the failures of the troubled resource. Returns whether there are any. */
+function cleansUpTrouble(world: World, operator: Operator): boolean {
+  const member = memberShowingTrouble(world)
+  if (member && !operator.waiting())
+    operator.command(
+      { at: world.clock.now(), kind: 'cleanup', on: [member.name], subject: world.setup.troubled as string },
+      member,
+    )
+  return member !== undefined
+}
+
 /** Such a node has each node that joins it fenced first, so the operator resets it, as the manual says. */
 function cannotFenceItself(machine: Machine): boolean {
   const { site } = machine
@@ -76,7 +91,7 @@ function cannotFenceItself(machine: Machine): boolean {
   return clusterAt(machine)?.cib.panics === true && !reachDevices(site, [machine])
 }
 
-/** A ring with a node of the previous release cannot be given a CIB. */
+/** A ring with a node of the oldest protocol cannot be given a CIB. */
 function finishUpgrade(world: World): void {
   for (const machine of world.machines.filter(one => world.setup.upgrades?.has(one.name) && !one.isUpgraded)) {
     machine.isUpgraded = true

@@ -71,7 +71,7 @@ export function resourceAgent(
   }
 
   function record(name: string, code: number): void {
-    if (task === 'monitor' && fault?.kind !== 'agent-fails') {
+    if (task === 'monitor' && fault?.kind !== 'agent-fails' && fault?.kind !== 'agent-missing') {
       if (recurring && (code === codes.ok || code === runningPromoted)) countGoodMonitor(world, machine, name)
     } else if (code !== codes.ok || task === 'migrate_to') doubtAll(name)
     else if (roleTasks.includes(task) || (task === 'reload-agent' && !isDoubted(machine, name)))
@@ -201,6 +201,7 @@ function* perform(
     ? (timeout * r.between(30, 90)) / 100
     : r.between(5, action === 'monitor' || action === 'notify' ? 50 : 500)
   if (fault === 'agent-fails') return codes.generic
+  if (fault === 'agent-missing') return codes.notInstalled
   if (action === 'monitor') revive(world, machine, resource)
   const now = resources.get(resource)
   switch (action) {

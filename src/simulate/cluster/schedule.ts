@@ -38,7 +38,10 @@ export const lifeCycleKinds = [
   'rename-node',
   'replace-node',
 ] as const
+/** These kinds are drawn separately, for setups with a `troubled` resource. */
+export const troubleKinds = ['agent-missing', 'confirm-stopped'] as const
 export type Kind = (
+  | typeof troubleKinds
   | typeof lifeCycleKinds
   | typeof storageKinds
   | typeof kinds
@@ -89,7 +92,7 @@ export interface Fault extends TimedFault<Kind> {
 
 const among = (some: readonly Kind[], kind: Kind): boolean => some.includes(kind)
 export const isDaemonFault = ({ kind }: Fault): boolean => among(daemonKinds, kind)
-export const isAgentFault = ({ kind }: Fault): boolean => among(agentKinds, kind)
+export const isAgentFault = ({ kind }: Fault): boolean => among([...agentKinds, 'agent-missing'], kind)
 export const isFencingFault = ({ kind }: Fault): boolean => among(fencingKinds, kind)
 /** Whether the cluster must do what a dry run said, although this is in effect. */
 export const isHarmless = ({ kind }: Fault): boolean =>

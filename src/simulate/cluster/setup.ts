@@ -26,8 +26,12 @@ export interface Setup {
   readonly ordinaryDay?: boolean
   /** Machines that are not in the first nodelist. The schedule adds them, or puts them in the place of others. */
   readonly spares?: readonly Spare[]
-  /** Machines that speak the previous release's protocol, each until its daemon starts after this time. */
+  /** Machines that speak `olderProtocol`, each until its daemon starts after this time. */
   readonly upgrades?: ReadonlyMap<string, number>
+  /** The default is the oldest that a ring accepts. */
+  readonly olderProtocol?: number
+  /** A primitive with drawn `on-fail` policies, of which several operations fail. It may need the operator to recover. */
+  readonly troubled?: string
   /** Arbitrary starts and promotions are proposed beside the scheduler's, and only the gate's guarantees are checked. */
   readonly proposals?: boolean
   /** One line for reports. */

@@ -13,6 +13,7 @@ import {
   ringKinds,
   satelliteKinds,
   storageKinds,
+  troubleKinds,
 } from './schedule.ts'
 import type { Setup } from './setup.ts'
 import { counterexample, drawTrial } from './simulate.ts'
@@ -81,6 +82,7 @@ test('seeds draw every size of cluster and every kind of fault', () => {
       ...replicationKinds,
       ...satelliteKinds,
       ...storageKinds,
+      ...troubleKinds,
       ...lifeCycleKinds,
     ]),
   )

@@ -27,6 +27,7 @@ import { factsOf } from './cib.ts'
 import type { Spec } from './daemons.ts'
 import { drawSchedule } from './draw-schedule.ts'
 import { drawSetup } from './draw-setup.ts'
+import { withTrouble } from './draw-trouble.ts'
 import type { Predict } from './dry-runs.ts'
 import { type Run, runSchedule } from './run.ts'
 import type { Fault } from './schedule.ts'
@@ -91,8 +92,8 @@ export function drawTrial(
   variant: readonly number[] = [],
 ): Scheduled {
   const r = random(seed)
-  const { spec, setup: plain = drawSetup(r.fork(1)), duration = 60_000, proposals } = campaign
-  // The previous protocol has no gate.
+  const { spec, setup: plain = withTrouble(r.fork(3), drawSetup(r.fork(1))), duration = 60_000, proposals } = campaign
+  // Older protocols have no gate, or one that forgets roles.
   const setup = proposals ? { ...plain, proposals, upgrades: new Map() } : plain
   const predict = proposals ? undefined : campaign.predict
   const facts = setup.sites.map(factsOf)

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: 'dcbb1ae43308268246f5e02ca904b9d88e84f595776c73e38c4d13a789da8350',
+  hash: '38902916d97710e114318520b191b97f34f6f281e45e67ebe01ed5bd475ffffa',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -47,6 +47,7 @@ import {
   type TrueRole,
 } from '../../../cluster/disruptions.ts'
 import type { Request } from '../../../cluster/fencer.ts'
+import { type ActiveSinceBoot, ActiveSinceBootShape } from '../../../cluster/gate/roles.ts'
 import {
   type Ask,
   AskShape,
@@ -144,17 +145,17 @@ const { $oneOf, int, itemAt, max, valueAt } = partialOps(file)
 
 /**
  * An active resource, and the label of the parameters that it runs with.
- * (spec/cluster/models/pairwise/world.mu:31)
+ * (spec/cluster/models/pairwise/world.mu:32)
  */
 export type ActiveCopy = Rec & { readonly role: number; readonly definition: string }
 
-/** spec/cluster/models/pairwise/world.mu:32 */
+/** spec/cluster/models/pairwise/world.mu:33 */
 export type AgentRun = Rec & { readonly node: NodeId; readonly job: Job; readonly definition: string }
 
 /**
  * `Haste`: the next errand does not wait for the transition. `LoneRestart`: both daemons die, and that of node 2 returns first.
  * `TicketAndNodeLoss`: node 1 loses its power, and the site its ticket, as when the ticket daemon ran there.
- * (spec/cluster/models/pairwise/world.mu:36)
+ * (spec/cluster/models/pairwise/world.mu:37)
  */
 export type Mishap =
   | Rec & { readonly kind: 'DaemonDeath'; readonly node: NodeId }
@@ -164,25 +165,25 @@ export type Mishap =
   | Rec & { readonly kind: 'LoneRestart' }
   | Rec & { readonly kind: 'TicketAndNodeLoss' }
 
-/** spec/cluster/models/pairwise/world.mu:39 */
+/** spec/cluster/models/pairwise/world.mu:40 */
 export type DirectorMove =
   | Rec & { readonly kind: 'Continue' }
   | Rec & { readonly kind: 'Strike'; readonly _1: Mishap }
   | Rec & { readonly kind: 'Propose'; readonly node: NodeId; readonly job: Job }
 
-/** spec/cluster/models/pairwise/world.mu:41 */
+/** spec/cluster/models/pairwise/world.mu:42 */
 export type AwaitsBoot = Rec & { readonly kind: 'AwaitsBoot' }
 
-/** spec/cluster/models/pairwise/world.mu:42 */
+/** spec/cluster/models/pairwise/world.mu:43 */
 export type MayBoot = Rec & { readonly kind: 'MayBoot' }
 
-/** spec/cluster/models/pairwise/world.mu:43 */
+/** spec/cluster/models/pairwise/world.mu:44 */
 export type FencingBusy = Rec & { readonly kind: 'FencingBusy'; readonly busy: boolean }
 
-/** spec/cluster/models/pairwise/world.mu:44 */
+/** spec/cluster/models/pairwise/world.mu:45 */
 export type AgentCalled = Rec & { readonly kind: 'AgentCalled'; readonly job: Job; readonly definition: string }
 
-/** spec/cluster/models/pairwise/world.mu:45 */
+/** spec/cluster/models/pairwise/world.mu:46 */
 export type AgentEnded = Rec & {
   readonly kind: 'AgentEnded'
   readonly job: Job
@@ -190,23 +191,23 @@ export type AgentEnded = Rec & {
   readonly active: SortedMap<string, ActiveCopy>
 }
 
-/** spec/cluster/models/pairwise/world.mu:46 */
+/** spec/cluster/models/pairwise/world.mu:47 */
 export type MachineState = Rec & {
   readonly kind: 'MachineState'
   readonly active: SortedMap<string, ActiveCopy>
   readonly now: number
 }
 
-/** spec/cluster/models/pairwise/world.mu:47 */
+/** spec/cluster/models/pairwise/world.mu:48 */
 export type RunErrand = Rec & { readonly kind: 'RunErrand'; readonly errand: Errand }
 
 /**
  * For monitors: an errand, a fault or a repair; the beginning of an agent; and a failure.
- * (spec/cluster/models/pairwise/world.mu:50)
+ * (spec/cluster/models/pairwise/world.mu:51)
  */
 export type Disturbed = Rec & { readonly kind: 'Disturbed' }
 
-/** spec/cluster/models/pairwise/world.mu:51 */
+/** spec/cluster/models/pairwise/world.mu:52 */
 export type AgentBegan = Rec & {
   readonly kind: 'AgentBegan'
   readonly machine: NodeId
@@ -214,7 +215,7 @@ export type AgentBegan = Rec & {
   readonly healthy: boolean
 }
 
-/** spec/cluster/models/pairwise/world.mu:52 */
+/** spec/cluster/models/pairwise/world.mu:53 */
 export type AgentFailed = Rec & { readonly kind: 'AgentFailed'; readonly machine: NodeId; readonly job: Job }
 
 export const ActiveCopyShape: RecordShape = {
@@ -360,6 +361,7 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
 const ReadClock$ = maker<ReadClock>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
+const ActiveSinceBoot$ = maker<ActiveSinceBoot>('kind', 'instances')
 const JoinRing$ = maker<JoinRing>('kind')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const CleanUp$ = maker<Order>('kind', 'cleanup')
@@ -386,14 +388,14 @@ export const allMishaps: SortedSet<Mishap> = setOf<Mishap>(
   ],
 )
 
-/** spec/cluster/models/pairwise/world.mu:54 */
+/** spec/cluster/models/pairwise/world.mu:55 */
 export function monitorCode(active: SortedMap<string, ActiveCopy>, name2: string): number {
   return !has(active, name2)
     ? exitNotRunning
-    : valueAt(active, name2, '55:53').role === promoted ? exitPromoted : exitOk
+    : valueAt(active, name2, '56:53').role === promoted ? exitPromoted : exitOk
 }
 
-/** spec/cluster/models/pairwise/world.mu:56 */
+/** spec/cluster/models/pairwise/world.mu:57 */
 export function otherThan(node: NodeId): NodeId {
   return node === 1 ? 2 : 1
 }
@@ -488,18 +490,18 @@ function reactOfDirector(name: string): Reaction<DirectorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:88 */
+/** spec/cluster/models/pairwise/world.mu:89 */
 function onStart(x: DirectorWork): void {
   x.arm(move, 1000)
 }
 
-/** spec/cluster/models/pairwise/world.mu:89 */
+/** spec/cluster/models/pairwise/world.mu:90 */
 function onMove(x: DirectorWork): void {
   const { state } = x
   x.arm(move, 1000)
   // a daemon has yet to restart
   if (!x.asked(33, size(union(state.admitted, state.booting)) === 2)) return x.refuse(33)
-  const chosen = $oneOf(moves(x), '92:18')
+  const chosen = $oneOf(moves(x), '93:18')
   if (chosen.kind === 'Continue') {
     proceed(x)
   } else if (chosen.kind === 'Strike') {
@@ -519,13 +521,13 @@ function onMove(x: DirectorWork): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:176 */
+/** spec/cluster/models/pairwise/world.mu:177 */
 function onAwaitsBoot(x: DirectorWork, node: NodeId): void {
   const { state } = x
   state.booting = x.wrote(35, union(state.booting, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/pairwise/world.mu:177 */
+/** spec/cluster/models/pairwise/world.mu:178 */
 function onFencingBusy(x: DirectorWork, { busy }: FencingBusy, node: NodeId): void {
   const { state } = x
   state.fencers = x.wrote(
@@ -534,14 +536,14 @@ function onFencingBusy(x: DirectorWork, { busy }: FencingBusy, node: NodeId): vo
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:188 */
+/** spec/cluster/models/pairwise/world.mu:189 */
 function onGone(x: DirectorWork, { peer }: Gone): void {
   const { state } = x
   state.admitted = x.wrote(37, without(state.admitted, setOf<NodeId>([peer])))
   state.fencers = x.wrote(38, without(state.fencers, setOf<NodeId>([peer])))
 }
 
-/** spec/cluster/models/pairwise/world.mu:192 */
+/** spec/cluster/models/pairwise/world.mu:193 */
 function onPoweredOff(x: DirectorWork, { machine }: PoweredOff): void {
   const { state } = x
   state.machines = x.wrote(39, put(state.machines, machine, emptyMap<string, ActiveCopy>()))
@@ -552,7 +554,7 @@ function onPoweredOff(x: DirectorWork, { machine }: PoweredOff): void {
 
 /**
  * A resource has a role from the beginning of its start or promotion to the end of its stop or demotion.
- * (spec/cluster/models/pairwise/world.mu:202)
+ * (spec/cluster/models/pairwise/world.mu:203)
  */
 function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: NodeId): void {
   const { config, state } = x
@@ -574,12 +576,12 @@ function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: 
       node,
       job.name,
       promoted,
-      valueAt(valueAt(state.machines, node, '214:41'), job.name, '214:41').definition,
+      valueAt(valueAt(state.machines, node, '215:41'), job.name, '215:41').definition,
     )
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:119 */
+/** spec/cluster/models/pairwise/world.mu:120 */
 function proceed(x: DirectorWork): void {
   const { config, state } = x
   const run = config.features.slowNode === 1 ? last(state.agents) : first(state.agents)
@@ -594,7 +596,7 @@ function proceed(x: DirectorWork): void {
     state.split = x.wrote(2, false)
     x.emit(Mend$({ kind: 'Mend' }))
   } else if (x.asked(3, size(state.booting) !== 0)) {
-    boot(x, max(state.booting, '130:12'))
+    boot(x, max(state.booting, '131:12'))
     if (x.asked(4, !state.begun)) {
       boot(x, 1)
     }
@@ -603,7 +605,7 @@ function proceed(x: DirectorWork): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:137 */
+/** spec/cluster/models/pairwise/world.mu:138 */
 function strike(x: DirectorWork, mishap: Mishap): void {
   const { state } = x
   state.struck = x.wrote(5, true)
@@ -629,15 +631,15 @@ function strike(x: DirectorWork, mishap: Mishap): void {
   state.errands = x.wrote(7, List.of<Errand>())
 }
 
-/** spec/cluster/models/pairwise/world.mu:160 */
+/** spec/cluster/models/pairwise/world.mu:161 */
 function runErrand(x: DirectorWork): void {
   const { state } = x
-  const errand = itemAt(state.errands, 0, '161:11')
+  const errand = itemAt(state.errands, 0, '162:11')
   if (errand === 'PassTime') {
-    state.now = x.wrote(8, int(state.now + 100, '162:26'))
+    state.now = x.wrote(8, int(state.now + 100, '163:26'))
   } else if (errand === 'Perish') {
     for (const node of state.admitted.items.filter(
-      n => isFaulty(x, n) && has(valueAt(state.machines, n, '163:81'), 'web')
+      n => isFaulty(x, n) && has(valueAt(state.machines, n, '164:81'), 'web')
     )) {
       setRole(x, node, 'web', stopped, '')
       fail(x, node, probe)
@@ -645,28 +647,28 @@ function runErrand(x: DirectorWork): void {
   } else {
     x.send(RunErrand$({ kind: 'RunErrand', errand }), 2)
   }
-  for (const node2 of (among<Errand>(itemAt(state.errands, 0, '169:20'), 'PassTime', 'Perish')
+  for (const node2 of (among<Errand>(itemAt(state.errands, 0, '170:20'), 'PassTime', 'Perish')
     ? state.admitted
     : emptySet<NodeId>()).items) {
     x.send(
-      MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node2, '170:33'), now: state.now }),
+      MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node2, '171:33'), now: state.now }),
       node2,
     )
   }
   state.errands = x.wrote(9, drop(state.errands, 1))
 }
 
-/** spec/cluster/models/pairwise/world.mu:180 */
+/** spec/cluster/models/pairwise/world.mu:181 */
 function boot(x: DirectorWork, node: NodeId): void {
   const { state } = x
   state.booting = x.wrote(10, without(state.booting, setOf<NodeId>([node])))
   state.admitted = x.wrote(11, union(state.admitted, setOf<NodeId>([node])))
   state.agents = x.wrote(12, only(state.agents, run => run.node !== node))
-  x.send(MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node, '185:23'), now: state.now }), node)
+  x.send(MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node, '186:23'), now: state.now }), node)
   x.send(MayBoot$({ kind: 'MayBoot' }), node)
 }
 
-/** spec/cluster/models/pairwise/world.mu:220 */
+/** spec/cluster/models/pairwise/world.mu:221 */
 function end(x: DirectorWork, run: AgentRun): void {
   const { config, state } = x
   state.agents = x.wrote(13, without(state.agents, setOf<AgentRun>([run])))
@@ -681,27 +683,27 @@ function end(x: DirectorWork, run: AgentRun): void {
     code = perform(x, run)
   }
   if (x.asked(15, fails)) {
-    state.failuresLeft = x.wrote(16, int(state.failuresLeft - 1, '233:23'))
+    state.failuresLeft = x.wrote(16, int(state.failuresLeft - 1, '234:23'))
     code = exitError
   }
   if (x.asked(17, job.task !== taskNotify && (fails || code !== exitOk && !isProbe(job)))) {
     fail(x, node, job)
   }
   if (x.asked(18, has(state.admitted, node))) {
-    x.send(AgentEnded$({ kind: 'AgentEnded', job, code, active: valueAt(state.machines, node, '237:68') }), node)
+    x.send(AgentEnded$({ kind: 'AgentEnded', job, code, active: valueAt(state.machines, node, '238:68') }), node)
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:240 */
+/** spec/cluster/models/pairwise/world.mu:241 */
 function perform(x: DirectorWork, run: AgentRun): number {
   const { state } = x
   const node = run.node
   const name2 = run.job.name
   const task = run.job.task
   if (x.asked(19, among<string>(task, taskMonitor, taskNotify))) {
-    return task === taskNotify ? exitOk : monitorCode(valueAt(state.machines, node, '245:65'), name2)
+    return task === taskNotify ? exitOk : monitorCode(valueAt(state.machines, node, '246:65'), name2)
   }
-  if (x.asked(20, task !== taskStop && !has(valueAt(state.machines, node, '247:41'), name2))) {
+  if (x.asked(20, task !== taskStop && !has(valueAt(state.machines, node, '248:41'), name2))) {
     return exitNotRunning
   }
   matched: {
@@ -713,7 +715,7 @@ function perform(x: DirectorWork, run: AgentRun): number {
     }
     {
       if (x.asked(22, task === taskDemote)) {
-        setRole(x, node, name2, started, valueAt(valueAt(state.machines, node, '250:63'), name2, '250:63').definition)
+        setRole(x, node, name2, started, valueAt(valueAt(state.machines, node, '251:63'), name2, '251:63').definition)
         break matched
       }
     }
@@ -725,9 +727,9 @@ function perform(x: DirectorWork, run: AgentRun): number {
             state.machines,
             node,
             put(
-              valueAt(state.machines, node, '251:39'),
+              valueAt(state.machines, node, '252:39'),
               name2,
-              alter(valueAt(valueAt(state.machines, node, '251:39'), name2, '251:39'), { definition: run.definition }),
+              alter(valueAt(valueAt(state.machines, node, '252:39'), name2, '252:39'), { definition: run.definition }),
             ),
           ),
         )
@@ -739,7 +741,7 @@ function perform(x: DirectorWork, run: AgentRun): number {
         if (x.asked(26, !has(state.admitted, otherThan(node)))) {
           return exitError
         }
-        const definition = valueAt(valueAt(state.machines, node, '254:26'), name2, '254:26').definition
+        const definition = valueAt(valueAt(state.machines, node, '255:26'), name2, '255:26').definition
         setRole(x, node, name2, stopped, '')
         setRole(x, otherThan(node), name2, started, definition)
         for (const n of keysOf(state.machines).items) {
@@ -768,7 +770,7 @@ function perform(x: DirectorWork, run: AgentRun): number {
   return exitOk
 }
 
-/** spec/cluster/models/pairwise/world.mu:271 */
+/** spec/cluster/models/pairwise/world.mu:272 */
 function fail(x: DirectorWork, node: NodeId, job: Job): void {
   const { state } = x
   state.scarred = x.wrote(30, union(state.scarred, setOf<NodeId>([node])))
@@ -782,7 +784,7 @@ function fail(x: DirectorWork, node: NodeId, job: Job): void {
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:278 */
+/** spec/cluster/models/pairwise/world.mu:279 */
 function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
   const { state } = x
   const role: TrueRole = (roleOn(x, node, name2) === promoted
@@ -790,7 +792,7 @@ function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
     : roleOn(x, node, name2) === started ? 'Running' : 'Inactive') as TrueRole
   const definition: string = role === 'Inactive'
     ? ''
-    : valueAt(valueAt(state.machines, node, '281:55'), name2, '281:55').definition
+    : valueAt(valueAt(state.machines, node, '282:55'), name2, '282:55').definition
   const condition = Condition$({ role, hasFailed: has(state.scarred, node), definition })
   x.emit(ConditionChanged$({
     kind: 'ConditionChanged',
@@ -800,7 +802,7 @@ function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:286 */
+/** spec/cluster/models/pairwise/world.mu:287 */
 function setRole(x: DirectorWork, node: NodeId, name2: string, role: number, definition: string): void {
   const { state } = x
   state.machines = x.wrote(
@@ -809,28 +811,28 @@ function setRole(x: DirectorWork, node: NodeId, name2: string, role: number, def
       state.machines,
       node,
       role === stopped
-        ? dropKeys(valueAt(state.machines, node, '288:31'), setOf<string>([name2]))
+        ? dropKeys(valueAt(state.machines, node, '289:31'), setOf<string>([name2]))
         : merge(
-            valueAt(state.machines, node, '289:12'),
+            valueAt(state.machines, node, '290:12'),
             mapOf<string, ActiveCopy>([[name2, ActiveCopy$({ role, definition })]]),
           ),
     ),
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:85 */
+/** spec/cluster/models/pairwise/world.mu:86 */
 function finished({ state }: DirectorReading): boolean {
   return size(state.agents) === 0 && size(state.errands) === 0 && size(state.admitted) === 2 && !state.split
 }
 
-/** spec/cluster/models/pairwise/world.mu:86 */
+/** spec/cluster/models/pairwise/world.mu:87 */
 function roleOn({ state }: DirectorReading, node: NodeId, name2: string): number {
-  return has(valueAt(state.machines, node, '86:55'), name2)
-    ? valueAt(valueAt(state.machines, node, '86:75'), name2, '86:75').role
+  return has(valueAt(state.machines, node, '87:55'), name2)
+    ? valueAt(valueAt(state.machines, node, '87:75'), name2, '87:75').role
     : stopped
 }
 
-/** spec/cluster/models/pairwise/world.mu:103 */
+/** spec/cluster/models/pairwise/world.mu:104 */
 function moves(x: DirectorReading): SortedSet<DirectorMove> {
   const { config, state } = x
   let all: SortedSet<DirectorMove> = setOf<DirectorMove>([Continue$({ kind: 'Continue' })])
@@ -848,7 +850,7 @@ function moves(x: DirectorReading): SortedSet<DirectorMove> {
   return all
 }
 
-/** spec/cluster/models/pairwise/world.mu:113 */
+/** spec/cluster/models/pairwise/world.mu:114 */
 function isPossible({ state }: DirectorReading, mishap: Mishap): boolean {
   if (mishap.kind === 'Haste') return size(state.agents) !== 0 && size(state.errands) !== 0
   if (mishap.kind === 'TicketAndNodeLoss') return includes(state.errands, 'RevokeTicket') &&
@@ -856,17 +858,17 @@ function isPossible({ state }: DirectorReading, mishap: Mishap): boolean {
   return true
 }
 
-/** spec/cluster/models/pairwise/world.mu:218 */
+/** spec/cluster/models/pairwise/world.mu:219 */
 function isFaulty({ config }: DirectorGiven, node: NodeId): boolean {
   return node === 1 || config.features.everywhere || config.features.failing === taskMigrateFrom
 }
 
-/** The first guarantee. (spec/cluster/models/pairwise/world.mu:293) */
+/** The first guarantee. (spec/cluster/models/pairwise/world.mu:294) */
 function isActiveOnce(x: DirectorReading): boolean {
   const { config, state } = x
   return intersect(
-    keysOf(valueAt(state.machines, 1, '294:25')),
-    keysOf(valueAt(state.machines, 2, '294:45')),
+    keysOf(valueAt(state.machines, 1, '295:25')),
+    keysOf(valueAt(state.machines, 2, '295:45')),
   ).items.every(
     name2 => name2 !== 'replica' &&
       instancesOf(config.features) === 2 &&
@@ -874,13 +876,13 @@ function isActiveOnce(x: DirectorReading): boolean {
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:296 */
+/** spec/cluster/models/pairwise/world.mu:297 */
 function areOppositesApart(x: DirectorReading): boolean {
   const { config, state } = x
   return !keysOf(state.machines).items.some(
     a => keysOf(state.machines).items.some(
       b => roleOn(x, a, 'web') >= Math.max(started, ticketRole(config.features)) &&
-        has(valueAt(state.machines, b, '298:86'), 'replica')
+        has(valueAt(state.machines, b, '299:86'), 'replica')
     )
   )
 }
@@ -899,53 +901,53 @@ const settingsOfDirector: Settings<DirectorConfig> = {
 }
 
 const sitesOfDirector: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 124, column: 10, text: 'fencers == {} and not finished()', reason: 'the cluster is not at rest, or there is nothing left to do' },
-  /* 1 */ { kind: 'if', file, line: 126, column: 8, text: 'split' },
-  /* 2 */ { kind: 'assign', file, line: 127, column: 7, text: 'split := false', field: 'split' },
-  /* 3 */ { kind: 'if', file, line: 129, column: 15, text: 'booting != {}' },
-  /* 4 */ { kind: 'if', file, line: 131, column: 10, text: 'not begun' },
-  /* 5 */ { kind: 'assign', file, line: 138, column: 5, text: 'struck := true', field: 'struck' },
-  /* 6 */ { kind: 'assign', file, line: 147, column: 9, text: 'split := true', field: 'split' },
-  /* 7 */ { kind: 'assign', file, line: 157, column: 5, text: 'errands := []', field: 'errands' },
-  /* 8 */ { kind: 'assign', file, line: 162, column: 19, text: 'now := now + 100', field: 'now' },
-  /* 9 */ { kind: 'assign', file, line: 171, column: 5, text: 'errands := drop(errands, 1)', field: 'errands' },
-  /* 10 */ { kind: 'assign', file, line: 181, column: 5, text: 'booting := booting - { node }', field: 'booting' },
-  /* 11 */ { kind: 'assign', file, line: 182, column: 5, text: 'admitted := admitted + { node }', field: 'admitted' },
-  /* 12 */ { kind: 'assign', file, line: 184, column: 5, text: 'agents := { run for run in agents where run.node != node }', field: 'agents' },
-  /* 13 */ { kind: 'assign', file, line: 221, column: 5, text: 'agents := agents - { run }', field: 'agents' },
-  /* 14 */ { kind: 'if', file, line: 231, column: 8, text: 'not fails or job.task == taskMigrateTo' },
-  /* 15 */ { kind: 'if', file, line: 232, column: 8, text: 'fails' },
-  /* 16 */ { kind: 'assign', file, line: 233, column: 7, text: 'failuresLeft := failuresLeft - 1', field: 'failuresLeft' },
-  /* 17 */ { kind: 'if', file, line: 236, column: 8, text: 'job.task != taskNotify and (fails or code != exitOk and not isProbe(job))' },
-  /* 18 */ { kind: 'if', file, line: 237, column: 8, text: 'node in admitted' },
-  /* 19 */ { kind: 'if', file, line: 244, column: 8, text: 'task in { taskMonitor, taskNotify }' },
-  /* 20 */ { kind: 'if', file, line: 247, column: 8, text: 'task != taskStop and name not in machines[node]' },
-  /* 21 */ { kind: 'where', file, line: 249, column: 15, text: 't == taskStop' },
-  /* 22 */ { kind: 'where', file, line: 250, column: 15, text: 't == taskDemote' },
-  /* 23 */ { kind: 'where', file, line: 251, column: 15, text: 't == taskReloadAgent' },
-  /* 24 */ { kind: 'assign', file, line: 251, column: 39, text: 'machines[node][name].definition := run.definition', field: 'machines' },
-  /* 25 */ { kind: 'where', file, line: 252, column: 15, text: 't == taskMigrateTo' },
-  /* 26 */ { kind: 'if', file, line: 253, column: 12, text: 'otherThan(node) not in admitted' },
-  /* 27 */ { kind: 'if', file, line: 266, column: 8, text: 'name == "web" and task in { taskStop, taskStart }' },
-  /* 28 */ { kind: 'assign', file, line: 266, column: 60, text: 'ailing := ailing - { node }', field: 'ailing' },
-  /* 29 */ { kind: 'if', file, line: 267, column: 8, text: 'name != "web" or node not in ailing' },
-  /* 30 */ { kind: 'assign', file, line: 272, column: 5, text: 'scarred := scarred + { node }', field: 'scarred' },
-  /* 31 */ { kind: 'assign', file, line: 273, column: 5, text: 'ailing := ailing + { node }', field: 'ailing' },
-  /* 32 */ { kind: 'assign', file, line: 287, column: 5, text: 'machines[node] := if role == stopped then machines[node] - { name } else machines[node] + { name: ActiveCopy(role: role, definition: definition) }', field: 'machines' },
-  /* 33 */ { kind: 'when', file, line: 91, column: 10, text: 'size(admitted + booting) == 2', reason: 'a daemon has yet to restart' },
-  /* 34 */ { kind: 'assign', file, line: 97, column: 9, text: 'proposed := true', field: 'proposed' },
-  /* 35 */ { kind: 'assign', file, line: 176, column: 29, text: 'booting := booting + { node }', field: 'booting' },
-  /* 36 */ { kind: 'assign', file, line: 178, column: 5, text: 'fencers := if busy then fencers + { node } else fencers - { node }', field: 'fencers' },
-  /* 37 */ { kind: 'assign', file, line: 189, column: 5, text: 'admitted := admitted - { peer }', field: 'admitted' },
-  /* 38 */ { kind: 'assign', file, line: 190, column: 5, text: 'fencers := fencers - { peer }', field: 'fencers' },
-  /* 39 */ { kind: 'assign', file, line: 193, column: 5, text: 'machines[machine] := {}', field: 'machines' },
-  /* 40 */ { kind: 'assign', file, line: 194, column: 5, text: 'agents := { run for run in agents where run.node != machine }', field: 'agents' },
-  /* 41 */ { kind: 'assign', file, line: 195, column: 5, text: 'scarred := scarred - { machine }', field: 'scarred' },
-  /* 42 */ { kind: 'assign', file, line: 196, column: 5, text: 'ailing := ailing - { machine }', field: 'ailing' },
-  /* 43 */ { kind: 'assign', file, line: 203, column: 5, text: 'begun := true', field: 'begun' },
-  /* 44 */ { kind: 'assign', file, line: 204, column: 5, text: 'agents := agents + { AgentRun(node: node, job: job, definition: definition) }', field: 'agents' },
-  /* 45 */ { kind: 'if', file, line: 212, column: 8, text: 'job.task == taskStart and role == stopped' },
-  /* 46 */ { kind: 'if', file, line: 213, column: 8, text: 'job.task == taskPromote and role == started' },
+  /* 0 */ { kind: 'when', file, line: 125, column: 10, text: 'fencers == {} and not finished()', reason: 'the cluster is not at rest, or there is nothing left to do' },
+  /* 1 */ { kind: 'if', file, line: 127, column: 8, text: 'split' },
+  /* 2 */ { kind: 'assign', file, line: 128, column: 7, text: 'split := false', field: 'split' },
+  /* 3 */ { kind: 'if', file, line: 130, column: 15, text: 'booting != {}' },
+  /* 4 */ { kind: 'if', file, line: 132, column: 10, text: 'not begun' },
+  /* 5 */ { kind: 'assign', file, line: 139, column: 5, text: 'struck := true', field: 'struck' },
+  /* 6 */ { kind: 'assign', file, line: 148, column: 9, text: 'split := true', field: 'split' },
+  /* 7 */ { kind: 'assign', file, line: 158, column: 5, text: 'errands := []', field: 'errands' },
+  /* 8 */ { kind: 'assign', file, line: 163, column: 19, text: 'now := now + 100', field: 'now' },
+  /* 9 */ { kind: 'assign', file, line: 172, column: 5, text: 'errands := drop(errands, 1)', field: 'errands' },
+  /* 10 */ { kind: 'assign', file, line: 182, column: 5, text: 'booting := booting - { node }', field: 'booting' },
+  /* 11 */ { kind: 'assign', file, line: 183, column: 5, text: 'admitted := admitted + { node }', field: 'admitted' },
+  /* 12 */ { kind: 'assign', file, line: 185, column: 5, text: 'agents := { run for run in agents where run.node != node }', field: 'agents' },
+  /* 13 */ { kind: 'assign', file, line: 222, column: 5, text: 'agents := agents - { run }', field: 'agents' },
+  /* 14 */ { kind: 'if', file, line: 232, column: 8, text: 'not fails or job.task == taskMigrateTo' },
+  /* 15 */ { kind: 'if', file, line: 233, column: 8, text: 'fails' },
+  /* 16 */ { kind: 'assign', file, line: 234, column: 7, text: 'failuresLeft := failuresLeft - 1', field: 'failuresLeft' },
+  /* 17 */ { kind: 'if', file, line: 237, column: 8, text: 'job.task != taskNotify and (fails or code != exitOk and not isProbe(job))' },
+  /* 18 */ { kind: 'if', file, line: 238, column: 8, text: 'node in admitted' },
+  /* 19 */ { kind: 'if', file, line: 245, column: 8, text: 'task in { taskMonitor, taskNotify }' },
+  /* 20 */ { kind: 'if', file, line: 248, column: 8, text: 'task != taskStop and name not in machines[node]' },
+  /* 21 */ { kind: 'where', file, line: 250, column: 15, text: 't == taskStop' },
+  /* 22 */ { kind: 'where', file, line: 251, column: 15, text: 't == taskDemote' },
+  /* 23 */ { kind: 'where', file, line: 252, column: 15, text: 't == taskReloadAgent' },
+  /* 24 */ { kind: 'assign', file, line: 252, column: 39, text: 'machines[node][name].definition := run.definition', field: 'machines' },
+  /* 25 */ { kind: 'where', file, line: 253, column: 15, text: 't == taskMigrateTo' },
+  /* 26 */ { kind: 'if', file, line: 254, column: 12, text: 'otherThan(node) not in admitted' },
+  /* 27 */ { kind: 'if', file, line: 267, column: 8, text: 'name == "web" and task in { taskStop, taskStart }' },
+  /* 28 */ { kind: 'assign', file, line: 267, column: 60, text: 'ailing := ailing - { node }', field: 'ailing' },
+  /* 29 */ { kind: 'if', file, line: 268, column: 8, text: 'name != "web" or node not in ailing' },
+  /* 30 */ { kind: 'assign', file, line: 273, column: 5, text: 'scarred := scarred + { node }', field: 'scarred' },
+  /* 31 */ { kind: 'assign', file, line: 274, column: 5, text: 'ailing := ailing + { node }', field: 'ailing' },
+  /* 32 */ { kind: 'assign', file, line: 288, column: 5, text: 'machines[node] := if role == stopped then machines[node] - { name } else machines[node] + { name: ActiveCopy(role: role, definition: definition) }', field: 'machines' },
+  /* 33 */ { kind: 'when', file, line: 92, column: 10, text: 'size(admitted + booting) == 2', reason: 'a daemon has yet to restart' },
+  /* 34 */ { kind: 'assign', file, line: 98, column: 9, text: 'proposed := true', field: 'proposed' },
+  /* 35 */ { kind: 'assign', file, line: 177, column: 29, text: 'booting := booting + { node }', field: 'booting' },
+  /* 36 */ { kind: 'assign', file, line: 179, column: 5, text: 'fencers := if busy then fencers + { node } else fencers - { node }', field: 'fencers' },
+  /* 37 */ { kind: 'assign', file, line: 190, column: 5, text: 'admitted := admitted - { peer }', field: 'admitted' },
+  /* 38 */ { kind: 'assign', file, line: 191, column: 5, text: 'fencers := fencers - { peer }', field: 'fencers' },
+  /* 39 */ { kind: 'assign', file, line: 194, column: 5, text: 'machines[machine] := {}', field: 'machines' },
+  /* 40 */ { kind: 'assign', file, line: 195, column: 5, text: 'agents := { run for run in agents where run.node != machine }', field: 'agents' },
+  /* 41 */ { kind: 'assign', file, line: 196, column: 5, text: 'scarred := scarred - { machine }', field: 'scarred' },
+  /* 42 */ { kind: 'assign', file, line: 197, column: 5, text: 'ailing := ailing - { machine }', field: 'ailing' },
+  /* 43 */ { kind: 'assign', file, line: 204, column: 5, text: 'begun := true', field: 'begun' },
+  /* 44 */ { kind: 'assign', file, line: 205, column: 5, text: 'agents := agents + { AgentRun(node: node, job: job, definition: definition) }', field: 'agents' },
+  /* 45 */ { kind: 'if', file, line: 213, column: 8, text: 'job.task == taskStart and role == stopped' },
+  /* 46 */ { kind: 'if', file, line: 214, column: 8, text: 'job.task == taskPromote and role == started' },
 ]
 
 const rulesOfDirector: Rules<DirectorConfig, DirectorState> = {
@@ -974,7 +976,7 @@ const rulesOfDirector: Rules<DirectorConfig, DirectorState> = {
   draft: (before, write) => produce<DirectorState, Open<DirectorState>>(before, write),
 }
 
-/** spec/cluster/models/pairwise/world.mu:58 */
+/** spec/cluster/models/pairwise/world.mu:59 */
 export const Director: Machine<DirectorConfig, DirectorState, {
   hears: Gone | PoweredOff,
   emits: Disturbed | Mend | ContactLost | Unplug | Part | KillAll | ConditionChanged | AgentFailed | AgentBegan,
@@ -991,7 +993,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
   kind: 'machine',
   name: 'Director',
   module: 'cluster/models/pairwise/world',
-  hash: '388c8339029e07a5e17b9b6f5f78c7b55f4ce9112c7bc0e725b31a363195fd2f',
+  hash: '9ca5aea039b43567c95a26dc8208a394c44ebc68517bdea4199d62635e4c72d4',
   config: settingsOfDirector.fields,
   phases: [],
   state: rulesOfDirector.state,
@@ -1011,7 +1013,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
     AgentBeganShape,
   ],
   sites: sitesOfDirector,
-  choosesAt: 'spec/cluster/models/pairwise/world.mu:92',
+  choosesAt: 'spec/cluster/models/pairwise/world.mu:93',
   rules: rulesOfDirector,
   configure: (self, given) => configure(settingsOfDirector, self, given),
   initial: (context, kept) => firstState(rulesOfDirector, context, kept),
@@ -1083,14 +1085,14 @@ function reactOfDirectedHost(name: string): Reaction<DirectedHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:316 */
+/** spec/cluster/models/pairwise/world.mu:317 */
 function onStartOfDirectedHost(x: DirectedHostWork): void {
   x.send(AwaitsBoot$({ kind: 'AwaitsBoot' }), 3)
 }
 
 /**
  * The next monitor and the next reading of the clock come at once, since each delay would multiply the states.
- * (spec/cluster/models/pairwise/world.mu:318)
+ * (spec/cluster/models/pairwise/world.mu:319)
  */
 function onMachineState(x: DirectedHostWork, { active: copies, now: time }: MachineState): void {
   const { state } = x
@@ -1107,7 +1109,7 @@ function onMachineState(x: DirectedHostWork, { active: copies, now: time }: Mach
   x.emit(ReadClock$({ kind: 'ReadClock' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:326 */
+/** spec/cluster/models/pairwise/world.mu:327 */
 function onMayBoot(x: DirectedHostWork): void {
   const { state } = x
   if (x.asked(4, size(state.active) !== 0)) {
@@ -1118,11 +1120,15 @@ function onMayBoot(x: DirectedHostWork): void {
       ),
       sameBoot: true,
     }))
+    x.emit(ActiveSinceBoot$({
+      kind: 'ActiveSinceBoot',
+      instances: setOf<Instance>(keysOf(state.active).items.map(name3 => Instance$({ name: name3, number: null }))),
+    }))
   }
   x.emit(JoinRing$({ kind: 'JoinRing' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:332 */
+/** spec/cluster/models/pairwise/world.mu:334 */
 function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   const { config } = x
   const changed = config.features.change === 'none' ? emptySet<string>() : setOf<string>(['web'])
@@ -1157,28 +1163,28 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:344 */
+/** spec/cluster/models/pairwise/world.mu:346 */
 function onSynchronized(x: DirectedHostWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(5, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:345 */
+/** spec/cluster/models/pairwise/world.mu:347 */
 function onReconfigured(x: DirectedHostWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:346 */
+/** spec/cluster/models/pairwise/world.mu:348 */
 function onPlanned(x: DirectedHostWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(7, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:347 */
+/** spec/cluster/models/pairwise/world.mu:349 */
 function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): void {
   const { config, state } = x
-  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '348:39').definition === state.configured
+  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '350:39').definition === state.configured
   x.emit(ParametersCompared$({
     kind: 'ParametersCompared',
     job,
@@ -1186,13 +1192,13 @@ function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:354 */
+/** spec/cluster/models/pairwise/world.mu:356 */
 function onReadClock(x: DirectedHostWork): void {
   const { state } = x
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: state.now, offset: 0 }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:356 */
+/** spec/cluster/models/pairwise/world.mu:358 */
 function onRun(x: DirectedHostWork, { job }: Run): void {
   const { state } = x
   if (x.asked(8, job.name === 'web' && job.task !== taskNotify)) {
@@ -1214,24 +1220,24 @@ function onRun(x: DirectedHostWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:373 */
+/** spec/cluster/models/pairwise/world.mu:375 */
 function onAgentEnded(x: DirectedHostWork, { job, code, active: copies }: AgentEnded): void {
   const { state } = x
   state.active = x.wrote(11, copies)
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: state.now, reason: '' }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:378 */
+/** spec/cluster/models/pairwise/world.mu:380 */
 function onFencingNeeded(x: DirectedHostWork, { requests }: FencingNeeded): void {
   reportFencing(x, size(requests) !== 0)
 }
 
-/** spec/cluster/models/pairwise/world.mu:379 */
+/** spec/cluster/models/pairwise/world.mu:381 */
 function onRegular(x: DirectedHostWork): void {
   reportFencing(x, false)
 }
 
-/** spec/cluster/models/pairwise/world.mu:380 */
+/** spec/cluster/models/pairwise/world.mu:382 */
 function reportFencing(x: DirectedHostWork, busy: boolean): void {
   const { state } = x
   if (x.asked(0, busy !== state.awaitsDevice)) {
@@ -1249,18 +1255,18 @@ const settingsOfDirectedHost: Settings<DirectedHostConfig> = {
 }
 
 const sitesOfDirectedHost: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 381, column: 8, text: 'busy != awaitsDevice' },
-  /* 1 */ { kind: 'assign', file, line: 382, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
-  /* 2 */ { kind: 'assign', file, line: 319, column: 5, text: 'active := copies', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 320, column: 5, text: 'now := time', field: 'now' },
-  /* 4 */ { kind: 'if', file, line: 327, column: 8, text: 'active != {}' },
-  /* 5 */ { kind: 'assign', file, line: 344, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 6 */ { kind: 'assign', file, line: 345, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 7 */ { kind: 'assign', file, line: 346, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 8 */ { kind: 'if', file, line: 357, column: 8, text: 'job.name == "web" and job.task != taskNotify' },
-  /* 9 */ { kind: 'assign', file, line: 358, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
-  /* 10 */ { kind: 'if', file, line: 360, column: 8, text: 'job.interval > 0 or job.task == taskExpect' },
-  /* 11 */ { kind: 'assign', file, line: 374, column: 5, text: 'active := copies', field: 'active' },
+  /* 0 */ { kind: 'if', file, line: 383, column: 8, text: 'busy != awaitsDevice' },
+  /* 1 */ { kind: 'assign', file, line: 384, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
+  /* 2 */ { kind: 'assign', file, line: 320, column: 5, text: 'active := copies', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 321, column: 5, text: 'now := time', field: 'now' },
+  /* 4 */ { kind: 'if', file, line: 328, column: 8, text: 'active != {}' },
+  /* 5 */ { kind: 'assign', file, line: 346, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 6 */ { kind: 'assign', file, line: 347, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 7 */ { kind: 'assign', file, line: 348, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 8 */ { kind: 'if', file, line: 359, column: 8, text: 'job.name == "web" and job.task != taskNotify' },
+  /* 9 */ { kind: 'assign', file, line: 360, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
+  /* 10 */ { kind: 'if', file, line: 362, column: 8, text: 'job.interval > 0 or job.task == taskExpect' },
+  /* 11 */ { kind: 'assign', file, line: 376, column: 5, text: 'active := copies', field: 'active' },
 ]
 
 const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
@@ -1279,17 +1285,17 @@ const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
 
 /**
  * A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once.
- * (spec/cluster/models/pairwise/world.mu:302)
+ * (spec/cluster/models/pairwise/world.mu:303)
  */
 export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
   hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | Run | FencingNeeded | Regular,
-  emits: Finished | ReadClock | Inherited | JoinRing | Ask | ParametersCompared | ClockRead | Ended,
+  emits: Finished | ReadClock | Inherited | ActiveSinceBoot | JoinRing | Ask | ParametersCompared | ClockRead | Ended,
   messages: MachineState | MayBoot | RunErrand | AgentEnded | FencingBusy | AwaitsBoot | AgentCalled,
 }> = {
   kind: 'machine',
   name: 'DirectedHost',
   module: 'cluster/models/pairwise/world',
-  hash: 'b74c0b2fe220a1a661b3d97a958f12f474263a02a84b94841e35b8f0af7580cd',
+  hash: '72aece662df2340067e86895fbbf686268c9ba9061ad3610616a3cdde81f8c05',
   config: settingsOfDirectedHost.fields,
   phases: [],
   state: rulesOfDirectedHost.state,
@@ -1310,6 +1316,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     FinishedShape,
     ReadClockShape,
     InheritedShape,
+    ActiveSinceBootShape,
     JoinRingShape,
     AskShape,
     ParametersComparedShape,

@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest'
+import { runSchedule } from './run.ts'
+import { drawTrial } from './simulate.ts'
+import { shippedSpec } from './spec.ts'
+import { request } from './system.ts'
+import { pair } from './testing/pair.ts'
+
+const spec = await shippedSpec()
+const onHolder = { subject: 'address', on: ['a1'] }
+const missing = { ...onHolder, at: 10_000, kind: 'agent-missing', action: 'probe', ms: 80_000 }
+const refresh = { ...onHolder, at: 11_000, kind: 'cleanup', ms: 0 }
+const maintenance = { at: 12_000, kind: 'maintenance', on: ['a2'], ms: 40_000 }
+const restart = (...on) => ({ at: 15_000, kind: 'sigterm', unit: 'node', on, ms: 10_000 })
+const refusal = /refused start of address on a2: .* on a1\. .*muster resource confirm address a1 stopped/
+const older = { upgrades: new Map([['a2', Number.POSITIVE_INFINITY]]), olderProtocol: 9 }
+
+/** `address` runs on a1, whose probes exit as if a program were missing. The `requests` are sent to a2 after 20 s. */
+async function play(faults, { constraint = '', meta = '', requests = [], ...more } = {}) {
+  const [site] = pair().sites
+  const cib = site.cib
+    .replace('<operations>', `${meta}$&`)
+    .replace('<constraints>', `$&<rsc_location id="a" rsc="address" node="a1" score="9"/>${constraint}`)
+  const setup = { ...pair(), sites: [{ ...site, cib }], troubled: 'address', ...more }
+  const [lines, answers] = [[], []]
+  const observe = world =>
+    world.clock.at(20_000, async () => {
+      for (const body of requests)
+        answers.push(await request(world, world.machines[1], 'node', body).catch(error => error.message))
+    })
+  const trial = { ...drawTrial({ spec, setup }, 1), observe }
+  const { violation } = await runSchedule(trial, [missing, ...faults], line => lines.push(line))
+  return { violation, answers, log: lines.join('\n').split('end of agent-missing')[0] }
+}
+
+test.each([
+  ['a refresh', [refresh]],
+  ['a new ring', [refresh, restart('a2')]],
+  ['the shutdown and return of the holder', [refresh, restart('a1')]],
+  ['a restart of all daemons', [maintenance, restart('a1', 'a2')]],
+  ['the loss of the state folder', [maintenance, restart('a1'), { ...restart('a1'), at: 20_000, kind: 'state-lost' }]],
+])('the role outlasts %s', async (_, faults) => {
+  const { violation, log } = await play(faults)
+  expect(violation).toBeUndefined()
+  expect(log.split('formed ring').at(-1)).toMatch(refusal)
+})
+
+test.each([
+  ['a confirmation', [{ ...onHolder, at: 13_000, kind: 'confirm-stopped', ms: 0 }, restart('a1', 'a2')]],
+  ['a fencing', [{ ...restart('a1'), kind: 'kill' }]],
+  ['a reboot', [restart('a1'), { at: 20_000, kind: 'power-off', on: ['a1'], ms: 1000 }]],
+])('%s ends the refusal for good', async (_, faults) => {
+  const { violation, log } = await play([refresh, ...faults])
+  expect(violation).toBeUndefined()
+  const [before, ...after] = log.split('a2: [address is active]')
+  expect(before).toMatch(refusal)
+  expect(after).not.toEqual([])
+  expect(after.join()).not.toMatch(refusal)
+})
+
+test('a migratable resource starts although one node lacks its agent', async () => {
+  const meta = '<meta_attributes id="x"><nvpair id="y" name="allow-migrate" value="true"/></meta_attributes>'
+  const { violation, log } = await play([{ ...missing, at: 0 }, restart('a2')], { meta })
+  expect(violation).toBeUndefined()
+  expect(log.split('formed ring').at(-1)).toContain('a2: [address is active]')
+  expect(log.match(/a1: monitor of address failed/g).length).toBeLessThan(10)
+})
+
+const confirm = { do: 'resources-confirm-role', resource: 'address', node: 'a1', role: 'stopped' }
+
+test('a confirmation that is wrong or needless says so', async () => {
+  const changes = [{}, { dryRun: true }, { node: 'a9' }, { resource: 'adress' }, { role: 'promoted' }, { node: '2' }]
+  const { answers } = await play([], { requests: changes.map(one => ({ ...confirm, ...one })) })
+  expect(answers).toEqual([
+    ...[
+      /reported a higher role/,
+      /reported a higher role/,
+      /no node a9/,
+      /no resource adress/,
+      /stopped or unpromoted/,
+    ].map(one => expect.stringMatching(one)),
+    { done: true, warnings: [expect.stringContaining('nothing has changed')] },
+  ])
+})
+
+test('a ring of protocol 9 decides as its older member does, and takes no confirmation', async () => {
+  expect((await play([refresh], older)).violation.property).toBe('once')
+  expect((await play([], { ...older, requests: [confirm] })).answers).toEqual([expect.stringContaining('every member')])
+})
+
+test('a site does not report a ticket as vacated while a role is remembered', async () => {
+  const revoke = { do: 'resources-ticket', ticket: 'shop', granted: false }
+  const { answers, log } = await play([{ at: 6000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }, refresh], {
+    constraint: '<rsc_ticket id="t" rsc="address" ticket="shop"/>',
+    requests: [revoke, { do: 'resources-wait' }, revoke, confirm, revoke],
+  })
+  expect([answers[2].stopped, answers[4].stopped]).toEqual([false, true])
+  expect(log).toContain('the gate holds back the ticket shop: address may still be active on a1')
+})

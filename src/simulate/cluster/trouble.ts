@@ -1,0 +1,30 @@
+import type { ActivationRefused } from '../../../gen/cluster/gate.ts'
+import { showsFailure } from '../../../gen/cluster/outcomes.ts'
+import { clusterAt, isQuorate, isSettled } from './daemon-state.ts'
+import type { Machine, World } from './world.ts'
+
+/* The checks' allowances for the `troubled` resource of a setup. */
+
+/** Whether the gate refuses for the sake of an instance whose agent has failed. Any other refusal shows a fault of the plan or the gate. */
+export function isDueToTrouble(
+  { setup, machines, satellites }: World,
+  { node, job, refusal }: ActivationRefused,
+): boolean {
+  if (job.name !== setup.troubled) return false
+  const isLocal = refusal.kind === 'WrongRole' || refusal.kind === 'ActiveWhileIsolated'
+  const holders = refusal.kind === 'MayBeActiveOn' ? refusal.nodes.items : isLocal ? [node] : []
+  return [...machines, ...satellites].some(one => holders.includes(one.nodeid) && one.health.get(job.name)?.hasFailed)
+}
+
+/** A settled member that still shows a failure of the resource. */
+export function memberShowingTrouble({ setup: { troubled }, machines }: World): Machine | undefined {
+  const showsTrouble = (machine: Machine): boolean =>
+    (clusterAt(machine)?.cib.nodes.items ?? []).some(({ peer }) =>
+      peer?.histories.items.some(
+        one => peer.online > 0 && one.name === troubled && one.outcomes.items.some(showsFailure),
+      ),
+    )
+  return troubled === undefined
+    ? undefined
+    : machines.find(one => isQuorate(one) && isSettled(one) && showsTrouble(one))
+}
