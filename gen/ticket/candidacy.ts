@@ -697,7 +697,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: '94778eb89e596135cb8af3ccad0adf17344f3eb21f546d012964c90850b6e24a',
+  hash: 'ecfb7814a9056d31bbef37202010dbdd2b50e1961d52c952c1e0b93d1d5473ce',
   config: settings.fields,
   phases: [],
   state: rules.state,

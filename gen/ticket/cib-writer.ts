@@ -589,7 +589,7 @@ export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   kind: 'machine',
   name: 'TicketWriter',
   module: 'ticket/cib-writer',
-  hash: '493d8c71da5621296e812238752d4fb50e91a21b39667c2b90ac41cd8ee513ad',
+  hash: '09769e1009db70db24fe068ff085a60e87077bb56aa8e5d6b1cf335ab8abe622',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -256,7 +256,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   kind: 'machine',
   name: 'Forwarder',
   module: 'ticket/forwarder',
-  hash: '38cf66ece278f83fb54037c3fabdf5864c7fd3290e3fd963034285eaa2aed273',
+  hash: '969daa15e911ffb17b931b82e37840f0b60a7103e3efdd693c31ca33464f1bf5',
   config: settings.fields,
   phases: [],
   state: rules.state,

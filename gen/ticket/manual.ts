@@ -108,7 +108,7 @@ const silence$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
 const MayExit$ = maker<MayExit>('kind')
 const Renewing$ = maker<Renewing>('kind')
-const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned')
+const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned', 'incarnation')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
 const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
 const NoSite$ = maker<Result>('kind')
@@ -121,11 +121,11 @@ const Consult$ = maker<Consult>('kind', 'byOperator')
 const Revoking$ = maker<Result>('kind')
 const Idle$ = maker<Result>('kind')
 const Delegate$ = maker<Delegate>('kind', 'command', 'owners', 'term')
-const Revoke$ = maker<Revoke>('kind', 'term', 'drained')
+const Revoke$ = maker<Revoke>('kind', 'term', 'drained', 'incarnation')
 const Forwarded$ = maker<Forwarded>('kind', 'command', 'progress')
 const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor', 'awaited')
 const SeveralOwners$ = maker<SeveralOwners>('kind', 'owners')
-const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round')
+const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
 const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
 const RevokeCompleted$ = maker<RevokeCompleted>('kind')
 
@@ -307,7 +307,15 @@ function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: Node
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
   x.send(
-    MyIndex$({ kind: 'MyIndex', leader: leader(x), term: state.term, validFor: 0, vacant: false, lastOwned: null }),
+    MyIndex$({
+      kind: 'MyIndex',
+      leader: leader(x),
+      term: state.term,
+      validFor: 0,
+      vacant: false,
+      lastOwned: null,
+      incarnation: 0,
+    }),
     peer,
   )
 }
@@ -444,7 +452,7 @@ function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): voi
     revoke(x)
   }
   if (x.asked(56, !granted(x))) {
-    x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true }), peer)
+    x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true, incarnation: 0 }), peer)
   }
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
 }
@@ -521,9 +529,15 @@ function beginRequest(x: ManualTicketWork, request: Request): void {
 function sendRequest(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(8, state.asked === 'OfRevoke')) {
-    x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true }), without(others(x), state.acked))
+    x.send(
+      Revoke$({ kind: 'Revoke', term: state.term, drained: true, incarnation: 0 }),
+      without(others(x), state.acked),
+    )
   } else {
-    x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: 0, round: 0 }), without(others(x), state.acked))
+    x.send(
+      Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: 0, round: 0, incarnation: 0 }),
+      without(others(x), state.acked),
+    )
   }
   x.arm(again, config.timeout)
 }
@@ -714,7 +728,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   kind: 'machine',
   name: 'ManualTicket',
   module: 'ticket/manual',
-  hash: 'b8ea2724c2f400b489b8178e5102eb9c3402364a81c40f3e044d6f5aec0896ef',
+  hash: 'b35b5043d6bee36c26a10300c13d684536020afc79df8ba2d40625aa665ef43b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,26 +5,31 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import type { Rec, SortedSet } from '../../src/core/value.ts'
 import { type Offer, OfferShape } from '../ticket/bids.ts'
 
-/** The messages that ticket members exchange, and the signals between the machines of one member and its host. */
+/**
+ * The messages that ticket members exchange, and the signals between the machines of one member and its host.
+ *
+ * The field `incarnation` identifies the sender's process (`ticket/members/sessions`). It is 0 in booth's protocol, and before
+ * release 0.6.0.
+ */
 
 /**
  * The reason for an election: an operator's grant, the expiry of a lease, a former owner's own attempt, or the owner's release.
- * (spec/ticket/messages.mu:6)
+ * (spec/ticket/messages.mu:9)
  */
 export type Reason = 'Admin' | 'TicketLost' | 'Reacquire' | 'StepDown'
 
-/** The kind of message that an `Ack` acknowledges. (spec/ticket/messages.mu:8) */
+/** The kind of message that an `Ack` acknowledges. (spec/ticket/messages.mu:11) */
 export type Request = 'OfHeartbeat' | 'OfUpdate' | 'OfRevoke'
 
 /**
  * `TermStillValid`: a lease is still running. `YouOutdated`: the candidate has missed a revoke.
- * (spec/ticket/messages.mu:10)
+ * (spec/ticket/messages.mu:13)
  */
 export type Refusal = 'TermOutdated' | 'TermStillValid' | 'YouOutdated'
 
 /**
  * The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket.
- * (spec/ticket/messages.mu:12)
+ * (spec/ticket/messages.mu:15)
  */
 export type Keeping = 'Booth' | 'Registry'
 
@@ -32,7 +37,7 @@ export type Keeping = 'Booth' | 'Registry'
  * The answer to an operator. `More`: the request is accepted, and a result follows. `Pending`: the election is won, but another site
  * may still own the ticket or be stopping its resources. `Overgrant`: the ticket is already granted. `Idle`: it is not granted.
  * `Redirect`: the operator must ask the owner. `NoSite`: this member is an arbitrator. `Revoking`: the revoke is stored, and completes
- * when the resources have stopped. (spec/ticket/messages.mu:17)
+ * when the resources have stopped. (spec/ticket/messages.mu:20)
  */
 export type Result =
   | Rec & { readonly kind: 'Success' }
@@ -48,13 +53,13 @@ export type Result =
  * A site's report on the resources of the ticket. `AllStopped`: the ticket is revoked in the CIB, and no dependent resource is active.
  * `Unobserved`: it is revoked, and the resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut
  * down, so no report will come, and the end of the lease stops the resources on other nodes. `LeftRunning`: that node was shut down
- * and left unmanaged resources active. (spec/ticket/messages.mu:22)
+ * and left unmanaged resources active. (spec/ticket/messages.mu:25)
  */
 export type SiteStatus = 'AllStopped' | 'Unobserved' | 'NodeShutDown' | 'LeftRunning'
 
 /**
  * Why an operator's request is refused. `NoTaker`: no other site answers and bids.
- * (spec/ticket/messages.mu:24)
+ * (spec/ticket/messages.mu:27)
  */
 export type Obstacle =
   | Rec & { readonly kind: 'NoBid' }
@@ -63,22 +68,22 @@ export type Obstacle =
   | Rec & { readonly kind: 'PrerequisiteFailed'; readonly name: string }
   | Rec & { readonly kind: 'NoTaker' }
 
-/** An operator's command that only the owner can execute. (spec/ticket/messages.mu:26) */
+/** An operator's command that only the owner can execute. (spec/ticket/messages.mu:29) */
 export type Command = 'ToRevoke' | 'ToRelease'
 
 /**
  * The state of a forwarded command. `Unwanted`: no other site would take the released ticket.
- * (spec/ticket/messages.mu:28)
+ * (spec/ticket/messages.mu:31)
  */
 export type Progress = 'Accepted' | 'Completed' | 'NotOwner' | 'Unwanted'
 
-/** Asks a member for its view of the ticket. (spec/ticket/messages.mu:31) */
+/** Asks a member for its view of the ticket. (spec/ticket/messages.mu:34) */
 export type AskStatus = Rec & { readonly kind: 'AskStatus' }
 
 /**
  * The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
  * lost its owner, and is not revoked. `lastOwned` is the latest term known to have had an owner; it is sent only for a vacant ticket,
- * by a member with the setting `inquires`. (spec/ticket/messages.mu:35)
+ * by a member with the setting `inquires`. (spec/ticket/messages.mu:38)
  */
 export type MyIndex = Rec & {
   readonly kind: 'MyIndex'
@@ -87,11 +92,12 @@ export type MyIndex = Rec & {
   readonly validFor: number
   readonly vacant: boolean
   readonly lastOwned: number | null
+  readonly incarnation: number
 }
 
 /**
  * `lastOwned` is the latest term known to have had an owner. Only members of a registry send it.
- * (spec/ticket/messages.mu:37)
+ * (spec/ticket/messages.mu:47)
  */
 export type RequestVote = Rec & {
   readonly kind: 'RequestVote'
@@ -102,38 +108,45 @@ export type RequestVote = Rec & {
 
 /**
  * A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
- * (spec/ticket/messages.mu:39)
+ * (spec/ticket/messages.mu:49)
  */
 export type VoteFor = Rec & {
   readonly kind: 'VoteFor'
   readonly leader: NodeId | null
   readonly term: number
   readonly offer: Offer | null
+  readonly incarnation: number
 }
 
 /**
  * The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
- * (spec/ticket/messages.mu:41)
+ * (spec/ticket/messages.mu:51)
  */
 export type Heartbeat = Rec & {
   readonly kind: 'Heartbeat'
   readonly term: number
   readonly validFor: number
   readonly round: number
+  readonly incarnation: number
 }
 
-/** The owner announces the lease that a majority has acknowledged. (spec/ticket/messages.mu:43) */
+/** The owner announces the lease that a majority has acknowledged. (spec/ticket/messages.mu:53) */
 export type Update = Rec & { readonly kind: 'Update'; readonly term: number; readonly validFor: number }
 
 /**
  * `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
- * (spec/ticket/messages.mu:45)
+ * (spec/ticket/messages.mu:55)
  */
-export type Revoke = Rec & { readonly kind: 'Revoke'; readonly term: number; readonly drained: boolean }
+export type Revoke = Rec & {
+  readonly kind: 'Revoke'
+  readonly term: number
+  readonly drained: boolean
+  readonly incarnation: number
+}
 
 /**
  * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
- * (spec/ticket/messages.mu:47)
+ * (spec/ticket/messages.mu:57)
  */
 export type Ack = Rec & {
   readonly kind: 'Ack'
@@ -145,7 +158,7 @@ export type Ack = Rec & {
   readonly offer: Offer | null
 }
 
-/** spec/ticket/messages.mu:48 */
+/** spec/ticket/messages.mu:58 */
 export type Rejected = Rec & {
   readonly kind: 'Rejected'
   readonly result: Refusal
@@ -154,48 +167,48 @@ export type Rejected = Rec & {
   readonly validFor: number
 }
 
-/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket/messages.mu:50) */
+/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket/messages.mu:60) */
 export type Forward = Rec & { readonly kind: 'Forward'; readonly command: Command; readonly term: number }
 
-/** spec/ticket/messages.mu:51 */
+/** spec/ticket/messages.mu:61 */
 export type Forwarded = Rec & { readonly kind: 'Forwarded'; readonly command: Command; readonly progress: Progress }
 
 /**
  * An operator grants the ticket to this site. `immediate`: do not wait for an unreachable site that may own it.
- * (spec/ticket/messages.mu:54)
+ * (spec/ticket/messages.mu:64)
  */
 export type GrantTicket = Rec & { readonly kind: 'GrantTicket'; readonly immediate: boolean }
 
-/** spec/ticket/messages.mu:55 */
+/** spec/ticket/messages.mu:65 */
 export type RevokeTicket = Rec & { readonly kind: 'RevokeTicket' }
 
-/** Stop the resources, and let another site take over. (spec/ticket/messages.mu:57) */
+/** Stop the resources, and let another site take over. (spec/ticket/messages.mu:67) */
 export type ReleaseTicket = Rec & { readonly kind: 'ReleaseTicket' }
 
-/** spec/ticket/messages.mu:58 */
+/** spec/ticket/messages.mu:68 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly result: Result }
 
-/** spec/ticket/messages.mu:59 */
+/** spec/ticket/messages.mu:69 */
 export type Declined = Rec & { readonly kind: 'Declined'; readonly obstacle: Obstacle }
 
 /**
  * A revoke has completed. This signal and `HandedOver`, which ends a release, are also emitted at a member that forwarded the command.
- * (spec/ticket/messages.mu:61)
+ * (spec/ticket/messages.mu:71)
  */
 export type RevokeCompleted = Rec & { readonly kind: 'RevokeCompleted' }
 
-/** spec/ticket/messages.mu:62 */
+/** spec/ticket/messages.mu:72 */
 export type HandedOver = Rec & { readonly kind: 'HandedOver' }
 
-/** The member is asked to exit, and does so after `MayExit`. (spec/ticket/messages.mu:64) */
+/** The member is asked to exit, and does so after `MayExit`. (spec/ticket/messages.mu:74) */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** spec/ticket/messages.mu:65 */
+/** spec/ticket/messages.mu:75 */
 export type MayExit = Rec & { readonly kind: 'MayExit' }
 
 /**
  * Grants or revokes the ticket in the CIB of this site. `awaited`: `SiteReported` must follow this revocation.
- * (spec/ticket/messages.mu:67)
+ * (spec/ticket/messages.mu:77)
  */
 export type WriteTicket = Rec & {
   readonly kind: 'WriteTicket'
@@ -208,29 +221,29 @@ export type WriteTicket = Rec & {
 
 /**
  * To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
- * (spec/ticket/messages.mu:69)
+ * (spec/ticket/messages.mu:79)
  */
 export type DrainTicket = Rec & { readonly kind: 'DrainTicket'; readonly term: number; readonly validFor: number }
 
-/** The answer to the latest revocation or `DrainTicket`. (spec/ticket/messages.mu:71) */
+/** The answer to the latest revocation or `DrainTicket`. (spec/ticket/messages.mu:81) */
 export type SiteReported = Rec & { readonly kind: 'SiteReported'; readonly status: SiteStatus }
 
 /**
  * Every node of the site has been shut down for the length of a lease, and no resource is active there.
- * (spec/ticket/messages.mu:73)
+ * (spec/ticket/messages.mu:83)
  */
 export type SiteUnavailable = Rec & { readonly kind: 'SiteUnavailable' }
 
 /**
  * At the member's start, the ticket is already granted in the CIB: by boothd, or by a member with another state folder.
- * (spec/ticket/messages.mu:75)
+ * (spec/ticket/messages.mu:85)
  */
 export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
 
 /**
  * Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of
  * the grant there. `inUse`: the ticket had an owner, or was waiting for one; the other members may have forgotten that.
- * (spec/ticket/messages.mu:78)
+ * (spec/ticket/messages.mu:88)
  */
 export type Resume = Rec & {
   readonly kind: 'Resume'
@@ -241,13 +254,13 @@ export type Resume = Rec & {
   readonly inUse: boolean
 }
 
-/** spec/ticket/messages.mu:79 */
+/** spec/ticket/messages.mu:89 */
 export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; readonly voters: SortedSet<NodeId> }
 
 /**
  * From `Candidacy`: the site's offer and the value of its bid. An owner that is not `willing` releases the ticket. If the member is
  * not `principal`, another partition may act for this site. `obstacle` is shown to operators.
- * (spec/ticket/messages.mu:83)
+ * (spec/ticket/messages.mu:93)
  */
 export type Standing = Rec & {
   readonly kind: 'Standing'
@@ -260,13 +273,13 @@ export type Standing = Rec & {
 
 /**
  * Asks `Candidacy` whether this site may stand for election. `byOperator` is true for an operator's grant.
- * (spec/ticket/messages.mu:91)
+ * (spec/ticket/messages.mu:101)
  */
 export type Consult = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
 
 /**
  * The answer of `Candidacy`. `available`: the cluster of this site answers and could run resources, regardless of other obstacles.
- * (spec/ticket/messages.mu:93)
+ * (spec/ticket/messages.mu:103)
  */
 export type Consulted = Rec & {
   readonly kind: 'Consulted'
@@ -276,11 +289,11 @@ export type Consulted = Rec & {
 
 /**
  * The owner is renewing its lease, so `Candidacy` runs the `before-acquire-handler`.
- * (spec/ticket/messages.mu:95)
+ * (spec/ticket/messages.mu:105)
  */
 export type Renewing = Rec & { readonly kind: 'Renewing' }
 
-/** Asks `Forwarder` to deliver a command to the owner, which is one of `owners`. (spec/ticket/messages.mu:97) */
+/** Asks `Forwarder` to deliver a command to the owner, which is one of `owners`. (spec/ticket/messages.mu:107) */
 export type Delegate = Rec & {
   readonly kind: 'Delegate'
   readonly command: Command
@@ -388,6 +401,7 @@ export const MyIndexShape: RecordShape = {
     { name: 'validFor', shape: { kind: 'duration' } },
     { name: 'vacant', shape: { kind: 'bool' } },
     { name: 'lastOwned', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'incarnation', shape: { kind: 'int' } },
   ],
 }
 
@@ -410,6 +424,7 @@ export const VoteForShape: RecordShape = {
     { name: 'leader', shape: { kind: 'option', of: { kind: 'node' } } },
     { name: 'term', shape: { kind: 'int' } },
     { name: 'offer', shape: { kind: 'option', of: OfferShape } },
+    { name: 'incarnation', shape: { kind: 'int' } },
   ],
 }
 
@@ -421,6 +436,7 @@ export const HeartbeatShape: RecordShape = {
     { name: 'term', shape: { kind: 'int' } },
     { name: 'validFor', shape: { kind: 'duration' } },
     { name: 'round', shape: { kind: 'int' } },
+    { name: 'incarnation', shape: { kind: 'int' } },
   ],
 }
 
@@ -435,7 +451,11 @@ export const RevokeShape: RecordShape = {
   kind: 'record',
   name: 'Revoke',
   tag: true,
-  fields: [{ name: 'term', shape: { kind: 'int' } }, { name: 'drained', shape: { kind: 'bool' } }],
+  fields: [
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'drained', shape: { kind: 'bool' } },
+    { name: 'incarnation', shape: { kind: 'int' } },
+  ],
 }
 
 export const AckShape: RecordShape = {

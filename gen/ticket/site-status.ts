@@ -299,7 +299,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/site-status',
-  hash: 'd61775da29faaeaa80e2c30d9e8437e16a7b084272096159e0ff47b9bd8d4bb0',
+  hash: '47b00f95c951db7af436a13651d0883136491ac0a38b585c2824eb45eb6eb699',
   config: settings.fields,
   phases: [],
   state: rules.state,

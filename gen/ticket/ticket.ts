@@ -5,14 +5,19 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   among,
+  concat,
   dropKeys,
   emptyMap,
   emptySet,
   get,
+  given,
   has,
+  intersect,
+  keepKeys,
   keepPairs,
   keysOf,
   merge,
+  only,
   pairs,
   size,
   subset,
@@ -30,9 +35,23 @@ import {
   ignoring,
   takeStep,
 } from '../../src/core/reduce.ts'
-import { type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type Offer, OfferShape, outbids, reclaims, wouldTake } from '../ticket/bids.ts'
+import {
+  type CheckLease,
+  CheckLeaseShape,
+  type Electorate,
+  type ElectorateChanged,
+  ElectorateChangedShape,
+  ElectorateShape,
+  type KnownPeer,
+  type LeaseChecked,
+  LeaseCheckedShape,
+  type LeaseFacts,
+  type MembersUnsettled,
+  MembersUnsettledShape,
+} from '../ticket/members/signals.ts'
 import {
   type Ack,
   AckShape,
@@ -140,6 +159,7 @@ import {
  *
  * - At most one site has the grant: `oneOwner`, in `TicketRegistry` and `TicketRegistryDrift`. `TicketLostUpdate` shows booth's
  * violation.
+ * - A majority stays bound to the owner, however late a message is: `majorityIsBound`, in the models derived from `LeaseClauses`.
  * - The service runs at one site at most: `once`, in `SitesKill` and its derived models. `registry-assumptions` drops each assumption.
  * - A term has one winner, and a revoked ticket stays revoked: `oneWinnerPerTerm` and `staysRevoked`, in `RegistryElects` and its
  * derived models.
@@ -155,11 +175,12 @@ import {
  * - `ticket/site-grant`: the grant in the site's CIB, and the stop of its resources.
  * - `ticket/status-exchange`: how a member learns the current owner.
  * - `ticket/bidding`: offers and fail-back.
+ * - `ticket/electorate`: whose votes count, as the machine `RegistryMembers` has agreed with the other members.
  * - `ticket/floating`: a member that runs as a resource of its site's cluster.
  */
 
 const file = 'spec/ticket/ticket.mu'
-const { delay, div, int, mod, unmatched, valueAt } = partialOps(file)
+const { delay, div, int, max, mod, unmatched, valueAt } = partialOps(file)
 
 const expires$ = maker<Named>('kind')
 const lost$ = maker<Named>('kind')
@@ -177,6 +198,7 @@ const abstain$ = maker<Named>('kind')
 const announce$ = maker<Named>('kind')
 const damping$ = maker<Named>('kind')
 const inquiry$ = maker<Named>('kind')
+const LeaseChecked$ = maker<LeaseChecked>('kind', 'facts')
 const AskStatus$ = maker<AskStatus>('kind')
 const NoQuorum$ = maker<Obstacle>('kind')
 const Declined$ = maker<Declined>('kind', 'obstacle')
@@ -186,15 +208,16 @@ const Delegate$ = maker<Delegate>('kind', 'command', 'owners', 'term')
 const Revoking$ = maker<Result>('kind')
 const NoTaker$ = maker<Obstacle>('kind')
 const Forwarded$ = maker<Forwarded>('kind', 'command', 'progress')
-const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned')
+const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned', 'incarnation')
 const Renewing$ = maker<Renewing>('kind')
 const Pending$ = maker<Result>('kind')
 const Success$ = maker<Result>('kind')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
 const NoSite$ = maker<Result>('kind')
 const Overgrant$ = maker<Result>('kind')
+const MembersUnsettled$ = maker<MembersUnsettled>('kind')
 const More$ = maker<Result>('kind')
-const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term', 'offer')
+const VoteFor$ = maker<VoteFor>('kind', 'leader', 'term', 'offer', 'incarnation')
 const Redirect$ = maker<Result>('kind', 'owner')
 const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
 const HandedOver$ = maker<HandedOver>('kind')
@@ -205,28 +228,29 @@ const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', '
 const Consult$ = maker<Consult>('kind', 'byOperator')
 const RequestVote$ = maker<RequestVote>('kind', 'term', 'reason', 'lastOwned')
 const Elected$ = maker<Elected>('kind', 'term', 'voters')
-const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round')
+const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
 const Update$ = maker<Update>('kind', 'term', 'validFor')
-const Revoke$ = maker<Revoke>('kind', 'term', 'drained')
+const Revoke$ = maker<Revoke>('kind', 'term', 'drained', 'incarnation')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
 
 const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'LeftRunning'])
 
 /**
  * Whether an authenticated datagram is recent enough. All values are in seconds. boothd also accepts an old datagram that is newer
- * than the last one it saw, so it accepts a replayed one after a restart. (spec/ticket/ticket.mu:50)
+ * than the last one it saw, so it accepts a replayed one after a restart. (spec/ticket/ticket.mu:52)
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
-  return Math.max(int(sent - now, '50:62'), int(now - sent, '50:74')) <= maxtimeskew
+  return Math.max(int(sent - now, '52:62'), int(now - sent, '52:74')) <= maxtimeskew
 }
 
-/** The renewal interval: the configured one, or else half of the lease. (spec/ticket/ticket.mu:53) */
+/** The renewal interval: the configured one, or else half of the lease. (spec/ticket/ticket.mu:55) */
 export function renewalOf(configured: number, expire: number): number {
-  return configured > 0 ? configured : div(expire, 2, '53:106')
+  return configured > 0 ? configured : div(expire, 2, '55:106')
 }
 
-/** boothd starts only if all retries to reach a member end before the next renewal. (spec/ticket/ticket.mu:56) */
+/** boothd starts only if all retries to reach a member end before the next renewal. (spec/ticket/ticket.mu:58) */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
-  return int(timeout * int(retries + 1, '56:84'), '56:73') < renewal
+  return int(timeout * int(retries + 1, '58:84'), '58:73') < renewal
 }
 
 export type TicketPhase = 'Init' | 'Follower' | 'Candidate' | 'Leader'
@@ -288,6 +312,10 @@ export interface TicketState {
    * For `Registry`: the stored state covers every lease that this member has promised. A first start looks like a lost state folder.
    */
   readonly complete: boolean
+  /**
+   * For `Registry`: the longest promise that may be running. A restart assumes it, even if booth.conf now has shorter times.
+   */
+  readonly promisedFor: number
   /** The latest term that had an owner, or may have had one. The next election uses a later term. */
   readonly committed: number
   readonly votedFor: NodeId | null
@@ -338,6 +366,8 @@ export interface TicketState {
   readonly votes: SortedMap<NodeId, NodeId>
   /** A majority acknowledged a heartbeat. */
   readonly confirmed: boolean
+  /** The members that acknowledged an earlier heartbeat, before the first lease. */
+  readonly ackedBefore: SortedSet<NodeId>
   /** The sites that would take the ticket, each with the round of its latest offer. */
   readonly takers: SortedMap<NodeId, number>
   /** The sites that ask for a fail-back, each with the round in which it began to ask. */
@@ -346,6 +376,11 @@ export interface TicketState {
    * For operators: the sites that have not answered, and that the grant waits for because one of them may still own the ticket.
    */
   readonly unanswered: SortedSet<NodeId>
+  readonly electorate: Electorate | null
+  /** An operator's grant waits until this site knows who the members are. */
+  readonly grantWaits: boolean
+  /** The version of the member list whose majority has confirmed the lease, or 0. */
+  readonly leaseVersion: number
   readonly armed: SortedSet<Named>
 }
 
@@ -403,7 +438,7 @@ const damping: Named = damping$({ kind: 'damping' })
 const inquiry: Named = inquiry$({ kind: 'inquiry' })
 
 /** The state before `start`. */
-function fresh(): TicketState {
+function fresh({ config }: TicketGiven): TicketState {
   return {
     phase: 'Init',
     leader: null,
@@ -415,6 +450,7 @@ function fresh(): TicketState {
     revoking: false,
     vacant: false,
     complete: false,
+    promisedFor: int(config.expire + config.acquireAfter, '120:29'),
     committed: -1,
     votedFor: null,
     reason: 'TicketLost',
@@ -442,9 +478,13 @@ function fresh(): TicketState {
     pledged: 0,
     votes: emptyMap<NodeId, NodeId>(),
     confirmed: false,
+    ackedBefore: emptySet<NodeId>(),
     takers: emptyMap<NodeId, number>(),
     claims: emptyMap<NodeId, number>(),
     unanswered: emptySet<NodeId>(),
+    electorate: null,
+    grantWaits: false,
+    leaseVersion: 0,
     armed: emptySet(),
   }
 }
@@ -462,6 +502,7 @@ function copy(state: TicketState): Open<TicketState> {
     revoking: state.revoking,
     vacant: state.vacant,
     complete: state.complete,
+    promisedFor: state.promisedFor,
     committed: state.committed,
     votedFor: state.votedFor,
     reason: state.reason,
@@ -489,9 +530,13 @@ function copy(state: TicketState): Open<TicketState> {
     pledged: state.pledged,
     votes: state.votes,
     confirmed: state.confirmed,
+    ackedBefore: state.ackedBefore,
     takers: state.takers,
     claims: state.claims,
     unanswered: state.unanswered,
+    electorate: state.electorate,
+    grantWaits: state.grantWaits,
+    leaseVersion: state.leaseVersion,
     armed: state.armed,
   }
 }
@@ -508,6 +553,10 @@ function settle(state: Open<TicketState>, first: TicketState): boolean {
     state.confirmed = first.confirmed
     settled = true
   }
+  if (phase !== 'Leader' && !same(state.ackedBefore, first.ackedBefore)) {
+    state.ackedBefore = first.ackedBefore
+    settled = true
+  }
   if (phase !== 'Leader' && !same(state.takers, first.takers)) {
     state.takers = first.takers
     settled = true
@@ -520,12 +569,18 @@ function settle(state: Open<TicketState>, first: TicketState): boolean {
     state.unanswered = first.unanswered
     settled = true
   }
+  if (phase !== 'Leader' && !same(state.leaseVersion, first.leaseVersion)) {
+    state.leaseVersion = first.leaseVersion
+    settled = true
+  }
   return settled
 }
 
 /** Which handler takes an input of this name, or why none does. */
 function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
   return match<string, Reaction<TicketWork>>(name)
+    .with('ElectorateChanged', () => (x, { body }) => onElectorateChanged(x, body as ElectorateChanged))
+    .with('CheckLease', () => x => onCheckLease(x))
     .with('start', () => x => onStart(x))
     .with('amnesia', () => x => onAmnesia(x))
     .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
@@ -614,46 +669,96 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/ticket.mu:223 */
+/** spec/ticket/electorate.mu:57 */
+function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChanged): void {
+  const { config, self, state } = x
+  const before2 = state.electorate ?? now
+  if (x.asked(175, state.electorate === null)) {
+    state.round = x.wrote(176, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:60:38'))
+  }
+  state.electorate = x.wrote(177, now)
+  outwaitLongerLeases(
+    x,
+    max(
+      concat(
+        List.of<number>(0),
+        new List<number>(
+          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:62:37')),
+        ),
+      ),
+      'spec/ticket/electorate.mu:62:25',
+    ),
+  )
+  recallPromise(x)
+  if (x.asked(178, !mayOwn(x, self))) {
+    state.grantWaits = x.wrote(179, false)
+  }
+  if (x.asked(180, state.grantWaits && mayStand(x, 'Admin'))) {
+    elect(x, 'Admin')
+  }
+  if (!x.asked(181, state.phase === 'Leader')) return x.refuse(181) // only the owner counts acknowledgements
+  state.takers = x.wrote(182, keepKeys(state.takers, now.candidates))
+  if (x.asked(183, now.version !== before2.version || !same(now.voters, before2.voters))) {
+    sendHeartbeat(x)
+  } else if (x.asked(184, state.asked === 'OfHeartbeat')) {
+    sendRequest(
+      x,
+      'OfHeartbeat',
+      only(without(others(x), state.acked), n => !same(get(now.peers, n), get(before2.peers, n))),
+    )
+  }
+}
+
+/** spec/ticket/electorate.mu:89 */
+function onCheckLease(x: TicketWork): void {
+  const { state } = x
+  x.emit(LeaseChecked$({
+    kind: 'LeaseChecked',
+    facts: leaseFacts(
+      x,
+      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:90:75', expires) > 0,
+    ),
+  }))
+}
+
+/** spec/ticket/ticket.mu:231 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(157, config.volatile || config.floating)) {
+  if (x.asked(185, config.volatile || config.floating)) {
     clearStoredState(x)
   }
-  if (!x.asked(158, !config.floating)) return x.refuse(158) // a floating member waits for the state in its cluster
-  if (x.asked(159, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
-    state.committed = x.wrote(160, state.term)
+  if (!x.asked(186, !config.floating)) return x.refuse(186) // a floating member waits for the state in its cluster
+  if (x.asked(187, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(188, state.term)
   }
-  if (x.asked(161, tracksVacancy(x) && state.leader === self)) {
-    state.vacant = x.wrote(162, true)
+  if (x.asked(189, tracksVacancy(x) && state.leader === self)) {
+    state.vacant = x.wrote(190, true)
   }
-  if (x.asked(163, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '194:36'), '228:20'))
+  state.promisedFor = x.wrote(191, Math.max(state.promisedFor, int(config.expire + config.acquireAfter, '236:37')))
+  if (x.asked(192, isBlank(x))) {
+    x.arm(amnesia, delay(state.promisedFor, '237:20'))
   }
-  if (x.asked(164, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(165, true)
+  if (x.asked(193, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(194, true)
   }
-  state.unverified = x.wrote(166, waitsForStop(x) && state.active && config.assisted)
-  if (x.asked(167, withholdsVoteWhileActive(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '190:16'), '231:48'))
+  state.unverified = x.wrote(195, waitsForStop(x) && state.active && config.assisted)
+  if (x.asked(196, withholdsVoteWhileActive(x) && state.active)) {
+    x.arm(hold, delay(state.promisedFor, '240:48'))
   }
-  if (x.asked(168, state.granted && !revokesOldGrant(x))) {
+  if (x.asked(197, state.granted && !revokesOldGrant(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(169, state.active)) {
+  } else if (x.asked(198, state.active)) {
     writeGrant(x, false)
   }
-  if (x.asked(170, waitsAfterRevoke(x) && state.revoked)) {
+  if (x.asked(199, waitsAfterRevoke(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(171, state.leader !== null && state.leader !== self)) {
-    x.become(172, 'Follower')
-    if (x.asked(173, guardsPromisedTerm(x))) {
-      state.pledged = x.wrote(174, state.term)
+  if (x.asked(200, state.leader !== null && state.leader !== self)) {
+    x.become(201, 'Follower')
+    if (x.asked(202, guardsPromisedTerm(x))) {
+      state.pledged = x.wrote(203, Math.max(state.term, state.lastOwned))
     }
-    x.arm(
-      expires,
-      delay(promiseCoversStop(x) ? int(config.expire + config.acquireAfter, '239:51') : config.expire, '239:7'),
-    )
+    x.arm(expires, delay(promiseCoversStop(x) ? state.promisedFor : config.expire, '248:7'))
   } else {
     x.arm(again, config.timeout)
     inquireLater(x)
@@ -661,10 +766,10 @@ function onStart(x: TicketWork): void {
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket/ticket.mu:259 */
+/** spec/ticket/ticket.mu:269 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(175, true)
+  state.complete = x.wrote(204, true)
 }
 
 /** spec/ticket/floating.mu:8 */
@@ -673,27 +778,27 @@ function onResume(
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
 ): void {
   const { config, state } = x
-  if (!x.asked(176, config.floating && !state.resumed)) return x.refuse(176) // the member has its own state
-  state.resumed = x.wrote(177, true)
-  state.revoked = x.wrote(178, wasRevoked)
-  state.revoking = x.wrote(179, wasRevoking)
-  state.vacant = x.wrote(180, inUse && !state.revoked)
-  if (x.asked(181, inUse || state.revoked)) {
-    state.lastOwned = x.wrote(182, last2)
+  if (!x.asked(205, config.floating && !state.resumed)) return x.refuse(205) // the member has its own state
+  state.resumed = x.wrote(206, true)
+  state.revoked = x.wrote(207, wasRevoked)
+  state.revoking = x.wrote(208, wasRevoking)
+  state.vacant = x.wrote(209, inUse && !state.revoked)
+  if (x.asked(210, inUse || state.revoked)) {
+    state.lastOwned = x.wrote(211, last2)
   }
-  if (x.asked(183, state.revoked)) {
-    state.term = x.wrote(184, last2)
-    state.committed = x.wrote(185, last2)
+  if (x.asked(212, state.revoked)) {
+    state.term = x.wrote(213, last2)
+    state.committed = x.wrote(214, last2)
     x.arm(stopping, config.acquireAfter)
   }
-  state.active = x.wrote(186, true)
-  if (x.asked(187, state.principal)) {
+  state.active = x.wrote(215, true)
+  if (x.asked(216, state.principal)) {
     joinProtocol(x)
   }
-  if (x.asked(188, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(217, state.principal && validFor > 0 && !state.revoked)) {
     markComplete(x)
-    state.granted = x.wrote(189, true)
-    state.vacant = x.wrote(190, true)
+    state.granted = x.wrote(218, true)
+    state.vacant = x.wrote(219, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/floating.mu:27:7'))
     elect(x, 'Reacquire')
   } else {
@@ -708,31 +813,31 @@ function onStanding(
 ): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(191, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(220, !same(newOffer, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(192, newOffer)
-  state.value = x.wrote(193, bid)
-  state.willing = x.wrote(194, isWilling)
-  state.principal = x.wrote(195, actsForSite)
-  if (x.asked(196, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(221, newOffer)
+  state.value = x.wrote(222, bid)
+  state.willing = x.wrote(223, isWilling)
+  state.principal = x.wrote(224, actsForSite)
+  if (x.asked(225, isSilent(x) && !wasSilent)) {
     leaveProtocol(x)
-  } else if (x.asked(197, wasSilent && !isSilent(x))) {
+  } else if (x.asked(226, wasSilent && !isSilent(x))) {
     joinProtocol(x)
   }
-  if (x.asked(198, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(227, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // this site has no reason to start an election
   if (!x.asked(
-    199,
+    228,
     newOffer !== null && wouldTake(newOffer) && state.leader === null && !state.revoked,
-  )) return x.refuse(199)
-  state.vacant = x.wrote(200, true)
-  if (x.asked(201, state.phase === 'Init' && !has(state.armed, again))) {
+  )) return x.refuse(228)
+  state.vacant = x.wrote(229, true)
+  if (x.asked(230, state.phase === 'Init' && !has(state.armed, again))) {
     x.arm(again, config.timeout)
   }
-  if (x.asked(202, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
+  if (x.asked(231, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:28:75', 0))
   }
 }
@@ -740,7 +845,7 @@ function onStanding(
 /** spec/ticket/bidding.mu:44 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(203, state.leader === null && !has(state.armed, again))) {
+  if (x.asked(232, state.leader === null && !has(state.armed, again))) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/bidding.mu:45:53', 0))
   }
 }
@@ -749,42 +854,44 @@ function onAbstain(x: TicketWork): void {
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire at the members that missed the release
-  if (!x.asked(204, state.retry < config.retries)) return x.refuse(204)
-  state.retry = x.wrote(205, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
+  if (!x.asked(233, state.retry < config.retries)) return x.refuse(233)
+  state.retry = x.wrote(234, int(state.retry + 1, 'spec/ticket/handover.mu:20:14'))
   announceRelease(x)
 }
 
 /** spec/ticket/handover.mu:30 */
 function onSiteUnavailable(x: TicketWork): void {
   // the ticket cannot be released to another site
-  if (!x.asked(206, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(206)
+  if (!x.asked(235, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(235)
   release(x)
 }
 
 /** spec/ticket/handover.mu:35 */
-function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
+function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(207, !isSilent(x))) return x.refuse(207) // another partition may act for this site
+  // a successor of the sender may have the lease
+  if (!x.asked(236, promisee(x) === null || isLatest(x, peer, incarnation))) return x.refuse(236)
+  if (!x.asked(237, !isSilent(x))) return x.refuse(237) // another partition may act for this site
   const unowned = ordersByLastOwned(x) && state.leader === null && theirs >= state.lastOwned
   // the sender is not the owner
-  if (!x.asked(208, state.revoked || state.leader === peer || unowned)) return x.refuse(208)
+  if (!x.asked(238, state.revoked || state.leader === peer || unowned)) return x.refuse(238)
   // the ticket was granted again after that revoke
   if (!x.asked(
-    209,
+    239,
     state.revoked || !guardsPromisedTerm(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(209)
-  if (x.asked(210, !state.revoked)) {
+  )) return x.refuse(239)
+  if (x.asked(240, !state.revoked)) {
     markRevoked(x, theirs)
-    if (x.asked(211, waitsAfterRevoke(x) && !drained)) {
+    if (x.asked(241, waitsAfterRevoke(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(212, state.revoking)) {
+    if (x.asked(242, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(213, ordersByLastOwned(x))) {
+  if (x.asked(243, ordersByLastOwned(x))) {
     skipTo(x, theirs)
-    state.lastOwned = x.wrote(214, Math.max(state.lastOwned, theirs))
+    state.lastOwned = x.wrote(244, Math.max(state.lastOwned, theirs))
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
@@ -792,39 +899,40 @@ function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId
 /**
  * A `vacant` ticket has lost its owner but is due for an election, so it still has to be revoked. A floating member, which runs as a
  * resource of its site's cluster, is silent before `Resume` and while its partition may not act for the site.
- * (spec/ticket/handover.mu:68)
+ * (spec/ticket/handover.mu:69)
  */
 function onRevokeTicket(x: TicketWork): void {
-  const { config, self, state } = x
+  const { self, state } = x
+  state.grantWaits = x.wrote(245, false)
   const owner = state.leader
   matched: {
     {
-      if (x.asked(215, isSilent(x))) {
+      if (x.asked(246, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(216, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(247, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(217, !isSite(x))) {
-        x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: config.sites, term: state.term }))
+      if (x.asked(248, !isSite(x))) {
+        x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: sites(x), term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(218, owner !== self)) {
+      if (x.asked(249, owner !== self)) {
         forwardToOwner(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(219, state.revoking)) {
+      if (x.asked(250, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -832,7 +940,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/handover.mu:87 */
+/** spec/ticket/handover.mu:89 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -842,13 +950,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(220, owner !== self)) {
+      if (x.asked(251, owner !== self)) {
         forwardToOwner(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(221, mayRelease(x))) {
+      if (x.asked(252, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -858,15 +966,15 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender repeats the command until it has completed. (spec/ticket/handover.mu:108) */
+/** The sender repeats the command until it has completed. (spec/ticket/handover.mu:110) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(222, isSite(x) && !isSilent(x))) return x.refuse(222) // this member cannot own the ticket
+  if (!x.asked(253, isSite(x) && !isSilent(x))) return x.refuse(253) // this member cannot own the ticket
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(223, ours && command === 'ToRevoke')) {
+  if (x.asked(254, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(224, ours && mayRelease(x))) {
+  } else if (x.asked(255, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -877,12 +985,12 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * A registry that owns the ticket hands it over before it exits. boothd leaves the grant in its site's CIB, and so does a floating
- * member, which its cluster restarts on another node. (spec/ticket/handover.mu:122)
+ * member, which its cluster restarts on another node. (spec/ticket/handover.mu:124)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(225, true)
-  if (x.asked(226, handsOverOnShutdown(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(256, true)
+  if (x.asked(257, handsOverOnShutdown(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
@@ -893,9 +1001,9 @@ function onShutDown(x: TicketWork): void {
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(227, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(227)
+  if (!x.asked(258, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(258)
   if (status === 'AllStopped') {
-    state.active = x.wrote(228, false)
+    state.active = x.wrote(259, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else if (status === 'NodeShutDown') {
@@ -903,8 +1011,8 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   } else {
     x.ignore('the owner keeps the ticket until a node is back')
   }
-  if (x.asked(229, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
-    state.unverified = x.wrote(230, false)
+  if (x.asked(260, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
+    state.unverified = x.wrote(261, false)
   }
   handOver(x)
 }
@@ -912,14 +1020,14 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
 /** spec/ticket/site-grant.mu:40 */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(231, false)
+  state.active = x.wrote(262, false)
   handOver(x)
 }
 
 /** spec/ticket/site-grant.mu:45 */
 function onHold(x: TicketWork): void {
   const { state } = x
-  if (x.asked(232, state.phase !== 'Leader')) {
+  if (x.asked(263, state.phase !== 'Leader')) {
     exit(x)
   }
 }
@@ -930,19 +1038,19 @@ function onHold(x: TicketWork): void {
  */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(233, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(234, self)
-    state.term = x.wrote(235, Math.max(state.term, theirs))
-    state.committed = x.wrote(236, state.term)
-    state.lastOwned = x.wrote(237, Math.max(state.lastOwned, theirs))
+  if (x.asked(264, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(265, self)
+    state.term = x.wrote(266, Math.max(state.term, theirs))
+    state.committed = x.wrote(267, state.term)
+    state.lastOwned = x.wrote(268, Math.max(state.lastOwned, theirs))
     x.arm(again, config.timeout)
   }
-  if (!x.asked(238, state.phase !== 'Leader')) return x.refuse(238) // the next renewal replaces the grant
-  state.active = x.wrote(239, true)
-  if (x.asked(240, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(269, state.phase !== 'Leader')) return x.refuse(269) // the next renewal replaces the grant
+  state.active = x.wrote(270, true)
+  if (x.asked(271, revokesOldGrant(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     writeGrant(x, false)
   } else {
-    state.granted = x.wrote(241, true)
+    state.granted = x.wrote(272, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), 'spec/ticket/site-grant.mu:64:7'))
   }
 }
@@ -955,7 +1063,7 @@ function onInherited(x: TicketWork): void {
 /** spec/ticket/status-exchange.mu:6 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(242, !isSilent(x))) return x.refuse(242) // another partition may act for this site
+  if (!x.asked(273, !isSilent(x))) return x.refuse(273) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
@@ -966,227 +1074,232 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
       lastOwned: config.inquires && state.vacant && state.leader === null && state.lastOwned >= 0
         ? state.lastOwned
         : null,
+      incarnation: ownIncarnation(x),
     }),
     peer,
   )
   if (x.asked(
-    243,
+    274,
     pollsOffers(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
       state.asked !== 'OfHeartbeat' &&
-      has(config.sites, peer),
+      has(sites(x), peer),
   )) {
     sendHeartbeat(x)
   }
 }
 
-/** spec/ticket/status-exchange.mu:23 */
+/** spec/ticket/status-exchange.mu:24 */
 function onMyIndex(
   x: TicketWork,
   { leader: owner, term: theirs, validFor, vacant: isVacant, lastOwned: theirOwned }: MyIndex,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(244, !isSilent(x))) return x.refuse(244) // another partition may act for this site
-  if (x.asked(245, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
+  if (!x.asked(275, !isSilent(x))) return x.refuse(275) // another partition may act for this site
+  if (x.asked(276, learnsMissedGrants(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
   if (x.asked(
-    246,
+    277,
     tracksVacancy(x) && (isVacant || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
-    state.vacant = x.wrote(247, true)
+    state.vacant = x.wrote(278, true)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(248, validFor > 0 && !isOver(x, theirs))) return x.refuse(248) // the peer knows of no current owner
-  if (!x.asked(249, !has(state.armed, expires))) return x.refuse(249) // this member already knows of a lease
+  if (!x.asked(279, validFor > 0 && !isOver(x, theirs))) return x.refuse(279) // the peer knows of no current owner
+  if (!x.asked(280, !has(state.armed, expires))) return x.refuse(280) // this member already knows of a lease
   matched: {
     if (owner === null) {
       x.ignore('the ticket has no owner')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(250, owner === self)) {
+      if (x.asked(281, owner === self)) {
         x.ignore('the lease is that of an earlier incarnation of this member')
         break matched
       }
     }
     if (owner !== null) {
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
+      if (x.asked(282, state.electorate !== null)) {
+        recallPromise(x)
+      }
       break matched
     }
-    unmatched('spec/ticket/status-exchange.mu:45:5')
+    unmatched('spec/ticket/status-exchange.mu:46:5')
   }
 }
 
 /**
  * If only an arbitrator knows of a grant whose owner is gone, no election starts. A site that missed the grant must therefore ask.
- * (spec/ticket/status-exchange.mu:62)
+ * (spec/ticket/status-exchange.mu:66)
  */
 function onInquiry(x: TicketWork): void {
   const { config } = x
   // the ticket is known to be in use, or this member does not act for its site
-  if (!x.asked(251, isIdle(x) && !isSilent(x))) return x.refuse(251)
+  if (!x.asked(283, isIdle(x) && !isSilent(x))) return x.refuse(283)
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(
     inquiry,
-    delay(int(config.timeout * int(config.retries + 1, '204:37'), '204:19'), 'spec/ticket/status-exchange.mu:65:5'),
+    delay(int(config.timeout * int(config.retries + 1, '210:37'), '210:19'), 'spec/ticket/status-exchange.mu:69:5'),
   )
 }
 
-/** spec/ticket/lease.mu:28 */
+/** spec/ticket/lease.mu:33 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(252, promiseCoversStop(x) || config.acquireAfter === 0)) {
+  if (x.asked(284, promiseCoversStop(x) || config.acquireAfter === 0)) {
     loseOwner(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
   }
 }
 
-/** spec/ticket/lease.mu:32 */
+/** spec/ticket/lease.mu:37 */
 function onLost(x: TicketWork): void {
   loseOwner(x, 'TicketLost')
 }
 
-/** spec/ticket/lease.mu:34 */
+/** spec/ticket/lease.mu:39 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(253, withholdsVoteWhileActive(x) && state.active)) {
+  if (x.asked(285, withholdsVoteWhileActive(x) && state.active)) {
     x.arm(
       hold,
-      delay(Math.max(x.left('spec/ticket/lease.mu:35:65', hold), config.acquireAfter), 'spec/ticket/lease.mu:35:48'),
+      delay(Math.max(x.left('spec/ticket/lease.mu:40:65', hold), config.acquireAfter), 'spec/ticket/lease.mu:40:48'),
     )
   }
   loseOwner(x, 'Reacquire')
 }
 
-/** spec/ticket/lease.mu:70 */
+/** spec/ticket/lease.mu:75 */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(254, config.assisted)) {
+  if (x.asked(286, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   sendHeartbeat(x)
 }
 
-/** spec/ticket/lease.mu:77 */
+/** spec/ticket/lease.mu:82 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
   peer: NodeId,
 ): void {
-  const { config, self, state } = x
+  const { self, state } = x
   if (x.asked(
-    255,
+    287,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     recordOffer(x, rival, peer)
   }
   // no such acknowledgement is awaited
   if (!x.asked(
-    256,
+    288,
     state.asked === request &&
       (theirs === state.term || ordersByLastOwned(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
-  )) return x.refuse(256)
+  )) return x.refuse(288)
   // the acknowledgement is for another heartbeat
-  if (!x.asked(257, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(257)
+  if (!x.asked(289, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(289)
+  if (!x.asked(290, request !== 'OfHeartbeat' || mayOwn(x, self))) return x.refuse(290) // this site is being retired
   // the lease is over
   if (!x.asked(
-    258,
+    291,
     request !== 'OfHeartbeat' ||
       !timesLeaseFromHeartbeat(x) ||
-      x.left('spec/ticket/lease.mu:87:69', pledge) > 0 && x.left('spec/ticket/lease.mu:87:97', expires) > 0,
-  )) return x.refuse(258)
-  state.acked = x.wrote(259, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(260, blank && discountsBlankMembers(x) && !state.confirmed)) {
-    state.blanks = x.wrote(261, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket/lease.mu:93:69', pledge) > 0 && x.left('spec/ticket/lease.mu:93:97', expires) > 0,
+  )) return x.refuse(291)
+  state.acked = x.wrote(292, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(293, blank && discountsBlankMembers(x) && !state.confirmed)) {
+    state.blanks = x.wrote(294, union(state.blanks, setOf<NodeId>([peer])))
   }
-  state.unanswered = x.wrote(262, without(state.unanswered, setOf<NodeId>([peer])))
-  if (x.asked(263, subset(config.sites, state.acked))) {
+  state.unanswered = x.wrote(295, without(state.unanswered, setOf<NodeId>([peer])))
+  if (x.asked(296, subset(sites(x), state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(264, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+  if (x.asked(297, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
     state.unanswered = x.wrote(
-      265,
-      isSoleOwner(x) && !has(state.armed, commit) ? emptySet<NodeId>() : without(config.sites, state.acked),
+      298,
+      isSoleOwner(x) && !has(state.armed, commit) ? emptySet<NodeId>() : without(sites(x), state.acked),
     )
-    if (x.asked(266, isSoleOwner(x))) {
+    if (x.asked(299, !isSoleOwner(x))) {
+      if (x.asked(300, has(state.armed, commit))) {
+        x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
+      }
+    } else if (x.asked(301, wereBoundTogether(x))) {
       confirm(x)
-    } else if (x.asked(267, has(state.armed, commit))) {
-      x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
+    } else {
+      state.ackedBefore = x.wrote(302, union(state.ackedBefore, state.acked))
+      sendHeartbeat(x)
     }
-  } else if (x.asked(268, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(303, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(269, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(304, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(270, same(state.acked, members(x)))) {
-    state.asked = x.wrote(271, null)
+  if (x.asked(305, subset(members(x), state.acked))) {
+    state.asked = x.wrote(306, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket/lease.mu:151 */
+/** spec/ticket/lease.mu:171 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket/lease.mu:155 */
+/** spec/ticket/lease.mu:175 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket/lease.mu:161 */
-function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
+/** spec/ticket/lease.mu:181 */
+function onHeartbeat(
+  x: TicketWork,
+  { term: theirs, validFor, round: theirRound, incarnation }: Heartbeat,
+  peer: NodeId,
+): void {
   const { state } = x
-  if (!x.asked(272, !isSilent(x))) return x.refuse(272) // another partition may act for this site
+  if (!x.asked(307, !isSilent(x))) return x.refuse(307) // another partition may act for this site
+  // the sender may count another majority
+  if (!x.asked(308, mayOwn(x, peer) && countsSameVotes(x, peer, incarnation))) return x.refuse(308)
   const other = state.leader !== null && state.leader !== peer
-  if (x.asked(273, isOver(x, theirs))) {
-    if (x.asked(274, catchesUpOnTerm(x))) {
+  if (x.asked(309, isOver(x, theirs))) {
+    if (x.asked(310, catchesUpOnTerm(x))) {
       reject(x, 'TermOutdated', peer)
     }
-  } else if (x.asked(275, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
+  } else if (x.asked(311, state.phase === 'Leader' || honoursRunningLease(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(276, other && theirs < state.term)) {
+  } else if (x.asked(312, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
-    follow(x, peer, theirs, validFor, peer)
+    promise(x, peer, theirs, leaseOf(x, peer, validFor))
     acknowledge(x, 'OfHeartbeat', theirRound, peer)
   }
 }
 
-/** spec/ticket/lease.mu:176 */
+/** spec/ticket/lease.mu:207 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
-  const { config, state } = x
-  if (!x.asked(277, !isSilent(x))) return x.refuse(277) // another partition may act for this site
-  if (!x.asked(278, !isOver(x, theirs))) return x.refuse(278) // the term of the update is over
-  if (x.asked(279, state.leader !== null && state.leader !== peer)) {
+  const { state } = x
+  if (!x.asked(313, !isSilent(x))) return x.refuse(313) // another partition may act for this site
+  if (!x.asked(314, !isOver(x, theirs))) return x.refuse(314) // the term of the update is over
+  if (x.asked(315, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
-    follow(
-      x,
-      peer,
-      theirs,
-      isBlank(x)
-        ? Math.max(
-            config.expire,
-            int(x.left('spec/ticket/lease.mu:185:46', amnesia) - config.acquireAfter, 'spec/ticket/lease.mu:185:46'),
-          )
-        : validFor,
-      peer,
-    )
-    markComplete(x)
+    follow(x, peer, theirs, validFor, peer)
+    recallPromise(x)
     writeGrant(x, false)
     acknowledge(x, 'OfUpdate', 0, peer)
   }
 }
 
-/** spec/ticket/election.mu:9 */
+/** spec/ticket/election.mu:10 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
@@ -1194,59 +1307,60 @@ function onDelay(x: TicketWork): void {
 
 /**
  * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It therefore lets the
- * lease expire, as if it had stayed down. (spec/ticket/election.mu:33)
+ * lease expire, as if it had stayed down. (spec/ticket/election.mu:38)
  */
 function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
   const { config, self, state } = x
-  if (!x.asked(280, state.consulting)) return x.refuse(280) // it is decided
-  state.consulting = x.wrote(281, false)
+  if (!x.asked(316, state.consulting)) return x.refuse(316) // it is decided
+  state.consulting = x.wrote(317, false)
   matched: {
     if (obstacle === null) {
       campaign(x, state.reason)
       break matched
     }
     if (obstacle !== null) {
-      if (x.asked(282, isStopping(x) && (available || !state.unverified))) {
+      if (x.asked(318, isStopping(x) && (available || !state.unverified))) {
         campaign(x, state.reason)
         break matched
       }
     }
     if (obstacle !== null) {
-      if (x.asked(283, state.reason === 'Admin')) {
+      if (x.asked(319, state.reason === 'Admin')) {
         x.emit(Declined$({ kind: 'Declined', obstacle }))
-        state.forced = x.wrote(284, false)
+        state.forced = x.wrote(320, false)
         x.cancel(commit)
-        state.reason = x.wrote(285, 'TicketLost')
+        state.reason = x.wrote(321, 'TicketLost')
       }
-      if (x.asked(286, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
-        state.leader = x.wrote(287, null)
+      if (x.asked(322, disownsWhenIneligible(x) && state.phase === 'Init' && state.leader === self)) {
+        state.leader = x.wrote(323, null)
       }
-      if (x.asked(288, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      if (x.asked(324, state.vacant || state.phase === 'Follower' && !state.revoked)) {
         x.arm(again, config.timeout)
       }
       break matched
     }
-    unmatched('spec/ticket/election.mu:36:5')
+    unmatched('spec/ticket/election.mu:41:5')
   }
 }
 
-/** spec/ticket/election.mu:74 */
+/** spec/ticket/election.mu:79 */
 function onRequestVote(
   x: TicketWork,
   { term: theirs, reason: why, lastOwned: theirOwned }: RequestVote,
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(289, !isSilent(x))) return x.refuse(289) // another partition may act for this site
+  if (!x.asked(325, !isSilent(x))) return x.refuse(325) // another partition may act for this site
+  if (!x.asked(326, mayOwn(x, peer))) return x.refuse(326) // the sender is not a site of the registry
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !honoursRunningLease(x)
-  if (x.asked(290, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
+  if (x.asked(327, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
   }
   const outdated: boolean = (theirOwned !== null
     ? why !== 'Admin'
     : why === 'TicketLost' || ordersByLastOwned(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
-  if (x.asked(291, state.revoked && outdated)) {
+  if (x.asked(328, state.revoked && outdated)) {
     x.send(
       Rejected$({
         kind: 'Rejected',
@@ -1257,19 +1371,19 @@ function onRequestVote(
       }),
       peer,
     )
-  } else if (x.asked(292, owned && !givenAway)) {
+  } else if (x.asked(329, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
   } else if (x.asked(
-    293,
-    theirs < state.term || guardsPromisedTerm(x) && has(state.armed, expires) && theirs <= state.pledged,
+    330,
+    theirs < knownTerm(x) || guardsPromisedTerm(x) && has(state.armed, expires) && theirs <= state.pledged,
   )) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(294, !has(state.armed, hold))) {
+  } else if (x.asked(331, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket/election.mu:132 */
+/** spec/ticket/election.mu:141 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
@@ -1277,35 +1391,41 @@ function onVoteForInCandidate(
 ): void {
   const { config, self, state } = x
   // the vote is not for this election
-  if (!x.asked(295, choice !== null && theirs === state.term)) return x.refuse(295)
-  state.votes = x.wrote(296, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
-  const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x)
-  if (x.asked(297, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(298, int(state.deferred + 1, 'spec/ticket/election.mu:138:19'))
-    state.votedFor = x.wrote(299, null)
-    state.committed = x.wrote(300, state.term)
-    x.become(301, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, 'spec/ticket/election.mu:142:28'), 'spec/ticket/election.mu:142:7'))
+  if (!x.asked(332, choice !== null && theirs === state.term)) return x.refuse(332)
+  state.votes = x.wrote(333, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x) && mayOwn(x, peer)
+  if (x.asked(334, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(335, int(state.deferred + 1, 'spec/ticket/election.mu:147:19'))
+    state.votedFor = x.wrote(336, null)
+    state.committed = x.wrote(337, state.term)
+    x.become(338, 'Follower')
+    x.arm(again, delay(int(3 * config.timeout, 'spec/ticket/election.mu:151:28'), 'spec/ticket/election.mu:151:7'))
   } else if (x.asked(
-    302,
-    subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:143:48') > size(members(x)),
+    339,
+    subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:152:48') > size(members(x)),
   )) {
     win(x)
   }
 }
 
-/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu:153) */
-function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
+/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu:162) */
+function onVoteForInFollower(
+  x: TicketWork,
+  { leader: choice, term: theirs, incarnation }: VoteFor,
+  peer: NodeId,
+): void {
   const { state } = x
+  // a successor of the sender may have the lease
+  if (!x.asked(340, isLatest(x, peer, incarnation))) return x.refuse(340)
   // the election is over
   if (!x.asked(
-    303,
+    341,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(303)
+  )) return x.refuse(341)
   loseOwner(x, 'StepDown')
 }
 
-/** spec/ticket/election.mu:164 */
+/** spec/ticket/election.mu:174 */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1314,34 +1434,34 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(304, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(342, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('the rejection answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(305, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+      if (x.asked(343, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
         x.ignore('the ticket was granted again after that revoke')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(306, owner === self)) {
+      if (x.asked(344, owner === self)) {
         // the peer names this site as the owner
-        if (!x.asked(307, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(307)
+        if (!x.asked(345, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(345)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(308, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(346, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('the peer has not yet received the release')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(309, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
+      if (x.asked(347, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
         x.ignore('the peer has missed the revoke')
         break matched
       }
@@ -1351,97 +1471,99 @@ function onRejectedInCandidate(
       break matched
     }
     if (owner === null) {
-      if (x.asked(310, result === 'YouOutdated')) {
-        x.become(311, 'Init')
+      if (x.asked(348, result === 'YouOutdated')) {
+        x.become(349, 'Init')
         resetForOwner(x, null)
-        state.revoked = x.wrote(312, true)
+        state.revoked = x.wrote(350, true)
         inquireLater(x)
-        state.lastOwned = x.wrote(313, Math.max(state.lastOwned, theirs))
+        state.lastOwned = x.wrote(351, Math.max(state.lastOwned, theirs))
         skipTo(x, theirs)
-        if (x.asked(314, state.granted)) {
+        if (x.asked(352, state.granted)) {
           writeGrant(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(315, 'Follower')
-        state.votedFor = x.wrote(316, null)
+        x.become(353, 'Follower')
+        state.votedFor = x.wrote(354, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:198:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:208:9', 0))
       }
       break matched
     }
-    unmatched('spec/ticket/election.mu:165:5')
+    unmatched('spec/ticket/election.mu:175:5')
   }
 }
 
 /**
  * The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:205)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:215)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
   // the rejection answers an earlier request
   if (!x.asked(
-    317,
+    355,
     catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
-  )) return x.refuse(317)
-  if (!x.asked(318, x.left('spec/ticket/election.mu:208:10', expires) > 0)) return x.refuse(318) // the lease is over
-  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:209:12'))
-  state.lastOwned = x.wrote(319, state.term)
+  )) return x.refuse(355)
+  if (!x.asked(356, x.left('spec/ticket/election.mu:218:10', expires) > 0)) return x.refuse(356) // the lease is over
+  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:219:12'))
+  state.lastOwned = x.wrote(357, state.term)
   sendHeartbeat(x)
 }
 
-/** spec/ticket/election.mu:235 */
+/** spec/ticket/election.mu:245 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
-  const { config, state } = x
-  if (x.asked(320, !isSite(x))) {
+  const { config, self, state } = x
+  if (x.asked(358, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(321, isSilent(x))) {
+  } else if (x.asked(359, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(322, state.leader !== null || state.revoking)) {
+  } else if (x.asked(360, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
+  } else if (x.asked(361, !mayOwn(x, self))) {
+    x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(323, immediate && discountsBlankMembers(x))
-    if (x.asked(324, immediate)) {
+    state.forced = x.wrote(362, immediate && discountsBlankMembers(x))
+    if (x.asked(363, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '184:18'), 'spec/ticket/election.mu:249:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '190:18'), 'spec/ticket/election.mu:261:9'))
     }
-    if (x.asked(325, state.phase !== 'Candidate')) {
+    if (x.asked(364, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket/ticket.mu:303 */
+/** spec/ticket/ticket.mu:314 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(326, int(2 * mine(x), '304:8') > size(members(x)))) {
+  if (x.asked(365, int(2 * mine(x), '315:8') > size(members(x)))) {
     win(x)
   } else {
     if (x.asked(
-      327,
-      int(2 * mine(x), '308:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
+      366,
+      int(2 * mine(x), '319:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
     )) {
-      state.committed = x.wrote(328, state.term)
+      state.committed = x.wrote(367, state.term)
     }
-    x.become(329, 'Follower')
-    state.votedFor = x.wrote(330, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '313:7', 0))
+    x.become(368, 'Follower')
+    state.votedFor = x.wrote(369, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '324:7', 0))
   }
 }
 
-/** spec/ticket/ticket.mu:340 */
+/** spec/ticket/ticket.mu:352 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(331, state.leader === self)) {
+  if (x.asked(370, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(332, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(371, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
-  } else if (x.asked(333, config.floating && state.committed < 0)) {
+  } else if (x.asked(372, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(again, config.renewalFreq)
   } else {
@@ -1449,29 +1571,63 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/ticket.mu:353 */
+/** spec/ticket/ticket.mu:365 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket/ticket.mu:354 */
+/** spec/ticket/ticket.mu:366 */
 function onAgainInLeader(x: TicketWork): void {
   retransmit(x)
 }
 
-/** spec/ticket/ticket.mu:247 */
-function clearStoredState(x: TicketWork): void {
+/**
+ * A blank member may have promised the lease of a file with longer times than its own.
+ * (spec/ticket/electorate.mu:77)
+ */
+function outwaitLongerLeases(x: TicketWork, longest: number): void {
   const { state } = x
-  state.leader = x.wrote(0, null)
-  state.term = x.wrote(1, 0)
-  state.lastOwned = x.wrote(2, -1)
-  state.revoked = x.wrote(3, false)
-  state.granted = x.wrote(4, false)
-  state.active = x.wrote(5, false)
-  state.revoking = x.wrote(6, false)
-  state.vacant = x.wrote(7, false)
-  state.complete = x.wrote(8, false)
+  if (!x.asked(0, has(state.armed, amnesia) && longest > state.promisedFor)) return // the wait covers every lease
+  x.arm(
+    amnesia,
+    delay(
+      int(
+        int(x.left('spec/ticket/electorate.mu:79:25', amnesia) + longest, 'spec/ticket/electorate.mu:79:25') -
+          state.promisedFor,
+        'spec/ticket/electorate.mu:79:25',
+      ),
+      'spec/ticket/electorate.mu:79:5',
+    ),
+  )
+  state.promisedFor = x.wrote(1, longest)
+}
+
+/** spec/ticket/electorate.mu:83 */
+function recordLeaseVersion(x: TicketWork): void {
+  const { state } = x
+  if (!x.asked(2, state.electorate !== null)) return // the lease was renewed by the same members
+  const it = state.electorate
+  if (it !== null) {
+    if (!x.asked(3, state.leaseVersion !== it.version)) return // the lease was renewed by the same members
+    state.leaseVersion = x.wrote(4, it.version)
+    x.emit(LeaseChecked$({ kind: 'LeaseChecked', facts: leaseFacts(x, true) }))
+  } else {}
+}
+
+/** spec/ticket/ticket.mu:256 */
+function clearStoredState(x: TicketWork): void {
+  const { config, state } = x
+  state.leader = x.wrote(5, null)
+  state.term = x.wrote(6, 0)
+  state.lastOwned = x.wrote(7, -1)
+  state.revoked = x.wrote(8, false)
+  state.granted = x.wrote(9, false)
+  state.active = x.wrote(10, false)
+  state.revoking = x.wrote(11, false)
+  state.vacant = x.wrote(12, false)
+  state.complete = x.wrote(13, false)
+  state.promisedFor = x.wrote(14, int(config.expire + config.acquireAfter, '266:20'))
 }
 
 /**
@@ -1481,10 +1637,10 @@ function clearStoredState(x: TicketWork): void {
  */
 function joinProtocol(x: TicketWork): void {
   const { config, state } = x
-  x.become(9, 'Init')
-  state.complete = x.wrote(10, false)
-  if (x.asked(11, !state.revoked)) {
-    state.committed = x.wrote(12, -1)
+  x.become(15, 'Init')
+  state.complete = x.wrote(16, false)
+  if (x.asked(17, !state.revoked)) {
+    state.committed = x.wrote(18, -1)
   }
   x.arm(
     amnesia,
@@ -1496,8 +1652,8 @@ function joinProtocol(x: TicketWork): void {
       'spec/ticket/floating.mu:40:5',
     ),
   )
-  if (x.asked(13, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '190:16'), 'spec/ticket/floating.mu:41:17'))
+  if (x.asked(19, state.active)) {
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '196:16'), 'spec/ticket/floating.mu:41:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(again, config.timeout)
@@ -1509,7 +1665,7 @@ function joinProtocol(x: TicketWork): void {
  * (spec/ticket/floating.mu:48)
  */
 function leaveProtocol(x: TicketWork): void {
-  x.become(14, 'Init')
+  x.become(20, 'Init')
   resetForOwner(x, null)
   x.cancel(amnesia)
   writeGrant(x, false)
@@ -1527,73 +1683,77 @@ function ownOffer(x: TicketWork): Offer | null {
  */
 function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(15, config.assisted && has(config.sites, peer))) return // bids are off, or the peer is not a site
+  // bids are off, or the peer is not a site
+  if (!x.asked(21, config.assisted && has(sites(x), peer) && mayOwn(x, peer))) return
   state.takers = x.wrote(
-    16,
+    22,
     wouldTake(peerOffer)
       ? merge(state.takers, mapOf<NodeId, number>([[peer, state.round]]))
       : dropKeys(state.takers, setOf<NodeId>([peer])),
   )
   state.claims = x.wrote(
-    17,
+    23,
     reclaims(peerOffer, state.value)
       ? merge(mapOf<NodeId, number>([[peer, state.round]]), state.claims)
       : dropKeys(state.claims, setOf<NodeId>([peer])),
   )
   // no fail-back is due
   if (!x.asked(
-    18,
+    24,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '202:19'), 'spec/ticket/bidding.mu:40:5'))
+  x.arm(damping, delay(int(5 * config.expire, '208:19'), 'spec/ticket/bidding.mu:40:5'))
   release(x)
 }
 
 /** spec/ticket/handover.mu:12 */
 function release(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(19, !state.releasing)) return // a release is in progress
-  state.releasing = x.wrote(20, true)
+  if (!x.asked(25, !state.releasing)) return // a release is in progress
+  state.releasing = x.wrote(26, true)
   drain(x)
 }
 
 /** spec/ticket/handover.mu:24 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(21, state.released !== null)) return // the ticket has an owner again
+  if (!x.asked(27, state.released !== null)) return // the ticket has an owner again
   const last2 = state.released
   if (last2 !== null) {
-    x.send(VoteFor$({ kind: 'VoteFor', leader: null, term: last2, offer: null }), others(x))
-    if (x.asked(22, !state.leaving)) {
+    x.send(
+      VoteFor$({ kind: 'VoteFor', leader: null, term: last2, offer: null, incarnation: ownIncarnation(x) }),
+      others(x),
+    )
+    if (x.asked(28, !state.leaving)) {
       x.arm(announce, config.timeout)
     }
   } else {}
 }
 
-/** spec/ticket/handover.mu:56 */
+/** spec/ticket/handover.mu:57 */
 function markRevoked(x: TicketWork, last2: number): void {
   const { state } = x
-  state.committed = x.wrote(23, last2)
-  state.lastOwned = x.wrote(24, last2)
-  x.become(25, 'Init')
+  state.committed = x.wrote(29, last2)
+  state.lastOwned = x.wrote(30, last2)
+  x.become(31, 'Init')
   resetForOwner(x, null)
-  state.revoked = x.wrote(26, true)
+  state.revoked = x.wrote(32, true)
   inquireLater(x)
   writeGrant(x, false)
 }
 
-/** spec/ticket/handover.mu:81 */
+/** spec/ticket/handover.mu:83 */
 function revoke(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(27, !state.revoking)) return // a revoke is in progress
-  state.revoking = x.wrote(28, true)
+  if (!x.asked(33, !state.revoking)) return // a revoke is in progress
+  state.revoking = x.wrote(34, true)
   drain(x)
 }
 
-/** spec/ticket/handover.mu:99 */
+/** spec/ticket/handover.mu:101 */
 function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
-  if (x.asked(29, config.assisted)) {
+  if (x.asked(35, config.assisted)) {
     x.emit(Delegate$({ kind: 'Delegate', command, owners: setOf<NodeId>([owner]), term: state.term }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
@@ -1602,19 +1762,19 @@ function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
 
 /**
  * Asks the site to stop the resources of the ticket. The owner keeps renewing the lease meanwhile.
- * (spec/ticket/handover.mu:132)
+ * (spec/ticket/handover.mu:134)
  */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
-  if (!x.asked(30, !(renewsInheritedGrant(x) && has(state.armed, inherited)))) return
-  if (x.asked(31, state.granted && config.reports)) {
+  if (!x.asked(36, !(renewsInheritedGrant(x) && has(state.armed, inherited)))) return
+  if (x.asked(37, state.granted && config.reports)) {
     x.emit(DrainTicket$({
       kind: 'DrainTicket',
       term: state.term,
-      validFor: x.left('spec/ticket/handover.mu:135:40', expires),
+      validFor: x.left('spec/ticket/handover.mu:137:40', expires),
     }))
-  } else if (x.asked(32, state.granted)) {
+  } else if (x.asked(38, state.granted)) {
     writeGrant(x, false)
   }
   handOver(x)
@@ -1622,71 +1782,71 @@ function drain(x: TicketWork): void {
 
 /**
  * Completes the revoke, release or shutdown that waited for the resources to stop.
- * (spec/ticket/handover.mu:143)
+ * (spec/ticket/handover.mu:145)
  */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
-  if (!x.asked(33, !state.active)) return // resources may still be active
+  if (!x.asked(39, !state.active)) return // resources may still be active
   x.cancel(hold)
   x.cancel(grace)
-  if (x.asked(34, state.revoking && state.leader === self)) {
+  if (x.asked(40, state.revoking && state.leader === self)) {
     markRevoked(x, state.term)
-  } else if (x.asked(35, (state.leaving || state.releasing) && state.leader === self)) {
+  } else if (x.asked(41, (state.leaving || state.releasing) && state.leader === self)) {
     loseOwner(x, 'StepDown')
     x.cancel(delayTimer)
-    state.released = x.wrote(36, state.term)
+    state.released = x.wrote(42, state.term)
     announceRelease(x)
-    if (x.asked(37, !state.leaving)) {
+    if (x.asked(43, !state.leaving)) {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '198:37'), '198:19') + config.timeout, '198:19'),
-          'spec/ticket/handover.mu:154:24',
+          int(int(config.timeout * int(config.retries + 1, '204:37'), '204:19') + config.timeout, '204:19'),
+          'spec/ticket/handover.mu:156:24',
         ),
       )
     }
-    state.term = x.wrote(38, int(state.term + 1, 'spec/ticket/handover.mu:156:15'))
+    state.term = x.wrote(44, int(state.term + 1, 'spec/ticket/handover.mu:158:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
-  if (x.asked(39, state.revoking && state.revoked && state.asked === null)) {
+  if (x.asked(45, state.revoking && state.revoked && state.asked === null)) {
     beginRequest(x, 'OfRevoke')
     sendRequest(x, 'OfRevoke', others(x))
   }
-  if (x.asked(40, state.revoked && !revokesByMajority(x))) {
+  if (x.asked(46, state.revoked && !revokesByMajority(x))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
   exit(x)
 }
 
-/** spec/ticket/handover.mu:168 */
+/** spec/ticket/handover.mu:170 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
-  if (x.asked(41, state.revoking)) {
+  if (x.asked(47, state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result }))
   }
-  if (x.asked(42, state.revoking && same(result, Success$({ kind: 'Success' })))) {
+  if (x.asked(48, state.revoking && same(result, Success$({ kind: 'Success' })))) {
     x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
   }
-  state.revoking = x.wrote(43, false)
+  state.revoking = x.wrote(49, false)
 }
 
 /**
  * Allows the process to exit. The process may still wait for the handover of another ticket. Meanwhile this member is `retired`: it
- * votes, but stands in no election. (spec/ticket/handover.mu:176)
+ * votes, but stands in no election. (spec/ticket/handover.mu:178)
  */
 function exit(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(44, state.leaving)) return // no shutdown waits
-  state.leaving = x.wrote(45, false)
-  state.retired = x.wrote(46, true)
+  if (!x.asked(50, state.leaving)) return // no shutdown waits
+  state.leaving = x.wrote(51, false)
+  state.retired = x.wrote(52, true)
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
 /** Grants or revokes the ticket in the CIB of this site. (spec/ticket/site-grant.mu:8) */
 function writeGrant(x: TicketWork, grant: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(47, has(config.sites, self))) return // an arbitrator has no CIB
-  state.granted = x.wrote(48, grant)
+  if (!x.asked(53, has(config.sites, self))) return // an arbitrator has no CIB
+  state.granted = x.wrote(54, grant)
   x.emit(WriteTicket$({
     kind: 'WriteTicket',
     granted: grant,
@@ -1696,12 +1856,12 @@ function writeGrant(x: TicketWork, grant: boolean): void {
     awaited: state.active && !grant,
   }))
   x.cancel(inherited)
-  if (x.asked(49, grant)) {
-    state.active = x.wrote(50, true)
-    state.unverified = x.wrote(51, false)
+  if (x.asked(55, grant)) {
+    state.active = x.wrote(56, true)
+    state.unverified = x.wrote(57, false)
     x.cancel(grace)
     x.cancel(hold)
-  } else if (x.asked(52, !config.reports)) {
+  } else if (x.asked(58, !config.reports)) {
     allowForStop(x)
   }
 }
@@ -1712,108 +1872,111 @@ function writeGrant(x: TicketWork, grant: boolean): void {
  */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(53, !waitsForStop(x))) {
-    state.active = x.wrote(54, false)
-  } else if (x.asked(55, state.active && !has(state.armed, grace))) {
+  if (x.asked(59, !waitsForStop(x))) {
+    state.active = x.wrote(60, false)
+  } else if (x.asked(61, state.active && !has(state.armed, grace))) {
     x.arm(grace, config.acquireAfter)
   }
 }
 
-/** spec/ticket/status-exchange.mu:57 */
+/** spec/ticket/status-exchange.mu:61 */
 function inquireLater(x: TicketWork): void {
   const { config } = x
-  if (x.asked(56, config.inquires && learnsMissedGrants(x) && isSite(x))) {
+  if (x.asked(62, config.inquires && learnsMissedGrants(x) && isSite(x))) {
     x.arm(
       inquiry,
-      delay(int(config.timeout * int(config.retries + 1, '204:37'), '204:19'), 'spec/ticket/status-exchange.mu:58:64'),
+      delay(int(config.timeout * int(config.retries + 1, '210:37'), '210:19'), 'spec/ticket/status-exchange.mu:62:64'),
     )
   }
 }
 
 /**
  * This member has missed the first grant, or one that followed the revoke.
- * (spec/ticket/status-exchange.mu:69)
+ * (spec/ticket/status-exchange.mu:73)
  */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
-  state.revoked = x.wrote(57, false)
-  state.vacant = x.wrote(58, true)
-  state.lastOwned = x.wrote(59, owned)
-  if (x.asked(60, state.asked === 'OfRevoke')) {
-    state.asked = x.wrote(61, null)
+  state.revoked = x.wrote(63, false)
+  state.vacant = x.wrote(64, true)
+  state.lastOwned = x.wrote(65, owned)
+  if (x.asked(66, state.asked === 'OfRevoke')) {
+    state.asked = x.wrote(67, null)
   }
 }
 
 /**
  * Accepts `owner` and its lease, as reported by `source`. In a registry the lease is never shortened, and includes the time that the
  * owner needs to stop. The report of another follower already includes that time: if it were added again, two followers would
- * prolong a dead owner's lease for ever. (spec/ticket/lease.mu:10)
+ * prolong a dead owner's lease for ever. (spec/ticket/lease.mu:15)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
-  const { config, state } = x
-  const margin: number = source === owner ? config.acquireAfter : 0
+  const { state } = x
+  const margin: number = source === owner ? stopTimeOf(x, owner) : 0
   const promised: number = promiseCoversStop(x)
-    ? Math.max(x.left('spec/ticket/lease.mu:12:52', expires), int(validFor + margin, 'spec/ticket/lease.mu:12:67'))
+    ? Math.max(
+        x.left('spec/ticket/lease.mu:17:52', expires),
+        int(plausible(x, validFor, source) + margin, 'spec/ticket/lease.mu:17:67'),
+      )
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
-  x.become(62, 'Follower')
+  x.become(68, 'Follower')
   resetForOwner(x, owner)
-  if (x.asked(63, guardsPromisedTerm(x))) {
-    state.pledged = x.wrote(64, latest)
+  if (x.asked(69, guardsPromisedTerm(x))) {
+    state.pledged = x.wrote(70, latest)
   }
-  if (x.asked(65, source === owner)) {
+  if (x.asked(71, source === owner)) {
     x.cancel(damping)
   }
-  state.revoked = x.wrote(66, false)
-  state.term = x.wrote(67, theirs)
-  state.lastOwned = x.wrote(68, Math.max(state.lastOwned, theirs))
-  x.arm(expires, delay(promised, 'spec/ticket/lease.mu:21:5'))
-  if (x.asked(69, state.granted)) {
+  state.revoked = x.wrote(72, false)
+  state.lastOwned = x.wrote(73, Math.max(state.lastOwned, theirs))
+  state.term = x.wrote(74, keepsTermsInOrder(x) ? state.lastOwned : theirs)
+  x.arm(expires, delay(promised, 'spec/ticket/lease.mu:26:5'))
+  if (x.asked(75, state.granted)) {
     writeGrant(x, false)
   }
-  state.committed = x.wrote(70, Math.min(state.committed, theirs))
+  state.committed = x.wrote(76, Math.min(state.committed, theirs))
   endRevoke(x, Redirect$({ kind: 'Redirect', owner }))
   exit(x)
 }
 
 /**
  * The ticket has lost its owner. A site revokes it in its CIB, and prepares an election.
- * (spec/ticket/lease.mu:46)
+ * (spec/ticket/lease.mu:51)
  */
 function loseOwner(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
-  state.committed = x.wrote(71, state.term)
-  x.become(72, 'Follower')
+  state.committed = x.wrote(77, state.term)
+  x.become(78, 'Follower')
   resetForOwner(x, null)
-  state.vacant = x.wrote(73, tracksVacancy(x))
-  if (!x.asked(74, isSite(x))) return // an arbitrator only votes
+  state.vacant = x.wrote(79, tracksVacancy(x))
+  if (!x.asked(80, isSite(x))) return // an arbitrator only votes
   writeGrant(x, false)
-  state.reason = x.wrote(75, why)
-  if (x.asked(76, electsEarly(x) && last2 !== self)) {
-    state.former = x.wrote(77, last2)
+  state.reason = x.wrote(81, why)
+  if (x.asked(82, electsEarly(x) && last2 !== self)) {
+    state.former = x.wrote(83, last2)
   }
-  if (x.asked(78, state.former !== null && size(config.sites) === 2)) {
+  if (x.asked(84, state.former !== null && size(sites(x)) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/lease.mu:57:76', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/lease.mu:62:71', 0))
   }
 }
 
-/** spec/ticket/lease.mu:60 */
+/** spec/ticket/lease.mu:65 */
 function sendHeartbeat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(79, timesLeaseFromHeartbeat(x))) {
-    state.takers = x.wrote(80, keepPairs(state.takers, (n, last2) => last2 === state.round))
+  if (x.asked(85, timesLeaseFromHeartbeat(x))) {
+    state.takers = x.wrote(86, keepPairs(state.takers, (n, last2) => last2 === state.round))
     state.round = x.wrote(
-      81,
-      mod(int(state.round + 1, 'spec/ticket/lease.mu:63:17'), config.rounds, 'spec/ticket/lease.mu:63:16'),
+      87,
+      mod(int(state.round + 1, 'spec/ticket/lease.mu:68:17'), config.rounds, 'spec/ticket/lease.mu:68:16'),
     )
     x.arm(
       pledge,
       delay(
-        int(config.expire - div(int(2 * config.expire, '188:52'), config.drift, '188:52'), '188:36'),
-        'spec/ticket/lease.mu:64:7',
+        int(config.expire - div(int(2 * config.expire, '194:52'), config.drift, '194:52'), '194:36'),
+        'spec/ticket/lease.mu:69:7',
       ),
     )
   }
@@ -1823,67 +1986,113 @@ function sendHeartbeat(x: TicketWork): void {
 
 /**
  * Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
- * (spec/ticket/lease.mu:114)
+ * (spec/ticket/lease.mu:132)
  */
 function markComplete(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(82, discountsBlankMembers(x))
+  state.complete = x.wrote(88, discountsBlankMembers(x))
   x.cancel(amnesia)
 }
 
 /**
  * A majority has acknowledged the heartbeat. The owner extends its lease and announces it.
- * (spec/ticket/lease.mu:120)
+ * (spec/ticket/lease.mu:138)
  */
 function confirm(x: TicketWork): void {
   const { config, state } = x
   x.arm(
     expires,
     delay(
-      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:121:55', pledge) : config.expire,
-      'spec/ticket/lease.mu:121:5',
+      timesLeaseFromHeartbeat(x) ? x.left('spec/ticket/lease.mu:139:55', pledge) : config.expire,
+      'spec/ticket/lease.mu:139:5',
     ),
   )
   x.cancel(pledge)
-  state.confirmed = x.wrote(83, true)
-  state.forced = x.wrote(84, false)
+  state.confirmed = x.wrote(89, true)
+  state.promisedFor = x.wrote(90, int(config.expire + config.acquireAfter, 'spec/ticket/lease.mu:142:20'))
+  recordLeaseVersion(x)
+  state.forced = x.wrote(91, false)
   markComplete(x)
   x.arm(renew, config.renewalFreq)
   beginRequest(x, 'OfUpdate')
   sendRequest(x, 'OfUpdate', others(x))
   x.cancel(inherited)
-  if (x.asked(85, !state.willing)) {
-    state.releasing = x.wrote(86, true)
+  if (x.asked(92, !state.willing)) {
+    state.releasing = x.wrote(93, true)
   }
-  if (x.asked(87, state.revoking || state.leaving || state.releasing)) {
+  if (x.asked(94, state.revoking || state.leaving || state.releasing)) {
     drain(x)
-  } else if (x.asked(88, has(state.armed, commit) || has(state.armed, stopping))) {
+  } else if (x.asked(95, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
   }
 }
 
-/** Grants the ticket in the CIB, unless the grant has to wait. (spec/ticket/lease.mu:141) */
+/** Grants the ticket in the CIB, unless the grant has to wait. (spec/ticket/lease.mu:161) */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own the ticket, or may still be stopping
-  if (!x.asked(89, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  if (!x.asked(96, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // the ticket is being handed over
-  if (!x.asked(90, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
+  if (!x.asked(97, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
   // the lease is over
-  if (!x.asked(91, !timesLeaseFromHeartbeat(x) || x.left('spec/ticket/lease.mu:145:43', expires) > 0)) return
-  if (x.asked(92, !state.granted)) {
+  if (!x.asked(98, !timesLeaseFromHeartbeat(x) || x.left('spec/ticket/lease.mu:165:43', expires) > 0)) return
+  if (x.asked(99, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
-  state.unanswered = x.wrote(93, emptySet<NodeId>())
+  state.unanswered = x.wrote(100, emptySet<NodeId>())
   writeGrant(x, true)
 }
 
-/** spec/ticket/lease.mu:194 */
+/** Follows the owner for a whole lease, and stores the length of that promise. (spec/ticket/lease.mu:198) */
+function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): void {
+  const { config, state } = x
+  if (x.asked(101, promiseCoversStop(x))) {
+    const length = int(Math.max(lease, config.expire) + stopTimeOf(x, owner), 'spec/ticket/lease.mu:200:20')
+    const coversEarlier = x.left('spec/ticket/lease.mu:201:27', expires) <= length &&
+      !has(state.armed, hold) &&
+      !isBlank(x)
+    if (x.asked(102, length > state.promisedFor || coversEarlier)) {
+      state.promisedFor = x.wrote(103, length)
+    }
+  }
+  follow(x, owner, theirs, lease, owner)
+}
+
+/**
+ * A blank member can have forgotten only a promise to the site that has had a lease since this member started, so it renews that
+ * promise. An update alone does not show such a lease: it may have been sent before the ticket moved.
+ * (spec/ticket/lease.mu:222)
+ */
+function recallPromise(x: TicketWork): void {
+  const { config } = x
+  if (!x.asked(104, promisee(x) !== null)) return // this member has forgotten nothing, or knows of no owner
+  const owner = promisee(x)
+  if (owner !== null) {
+    if (!x.asked(105, isBlank(x))) return // this member has forgotten nothing, or knows of no owner
+    if (!x.asked(106, termOwnedSinceStart(x, owner) !== null)) return // the owner's lease may be an earlier one
+    const owned = termOwnedSinceStart(x, owner)
+    if (owned !== null) {
+      if (!x.asked(107, !isOver(x, owned))) return // the owner's lease may be an earlier one
+      promise(
+        x,
+        owner,
+        owned,
+        Math.max(
+          leaseOf(x, owner, config.expire),
+          int(x.left('spec/ticket/lease.mu:225:62', amnesia) - stopTimeOf(x, owner), 'spec/ticket/lease.mu:225:62'),
+        ),
+      )
+      markComplete(x)
+    } else {}
+  } else {}
+}
+
+/** spec/ticket/lease.mu:229 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(94, !has(state.armed, hold))) return // resources may still be active here
+  if (!x.asked(108, !has(state.armed, hold))) return // resources may still be active here
   x.send(
     Ack$({
       kind: 'Ack',
@@ -1898,23 +2107,24 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** Sets the owner, and ends any election, request, lease and release in progress. (spec/ticket/ticket.mu:274) */
+/** Sets the owner, and ends any election, request, lease and release in progress. (spec/ticket/ticket.mu:284) */
 function resetForOwner(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
-  state.leader = x.wrote(95, owner)
-  state.votedFor = x.wrote(96, null)
-  state.asked = x.wrote(97, null)
-  state.acked = x.wrote(98, emptySet<NodeId>())
-  state.blanks = x.wrote(99, emptySet<NodeId>())
-  state.forced = x.wrote(100, false)
-  state.vacant = x.wrote(101, false)
-  state.retry = x.wrote(102, 0)
-  state.releasing = x.wrote(103, false)
-  state.consulting = x.wrote(104, false)
-  state.former = x.wrote(105, null)
-  state.deferred = x.wrote(106, 0)
-  state.released = x.wrote(107, null)
-  state.pledged = x.wrote(108, 0)
+  state.leader = x.wrote(109, owner)
+  state.votedFor = x.wrote(110, null)
+  state.asked = x.wrote(111, null)
+  state.acked = x.wrote(112, emptySet<NodeId>())
+  state.blanks = x.wrote(113, emptySet<NodeId>())
+  state.forced = x.wrote(114, false)
+  state.vacant = x.wrote(115, false)
+  state.retry = x.wrote(116, 0)
+  state.releasing = x.wrote(117, false)
+  state.consulting = x.wrote(118, false)
+  state.grantWaits = x.wrote(119, false)
+  state.former = x.wrote(120, null)
+  state.deferred = x.wrote(121, 0)
+  state.released = x.wrote(122, null)
+  state.pledged = x.wrote(123, 0)
   x.cancel(announce)
   x.cancel(abstain)
   x.cancel(expires)
@@ -1929,17 +2139,23 @@ function resetForOwner(x: TicketWork, owner: NodeId | null): void {
 
 /**
  * Starts an election, after an eligibility check. A site that has to finish a revoke, or already has the grant, skips the check.
- * (spec/ticket/election.mu:14)
+ * (spec/ticket/election.mu:15)
  */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
-  if (!x.asked(109, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
+  if (!x.asked(124, !state.retired && !isSilent(x) && isSite(x))) return // this member cannot own the ticket
   // the other sites go first
-  if (!x.asked(110, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
-  if (x.asked(111, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
-    if (!x.asked(112, why === 'Admin' || !state.consulting)) return // it has asked
-    state.reason = x.wrote(113, why)
-    state.consulting = x.wrote(114, true)
+  if (!x.asked(125, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
+  state.grantWaits = x.wrote(126, (state.grantWaits || why === 'Admin') && !mayStand(x, why))
+  if (x.asked(127, !mayStand(x, why))) {
+    if (x.asked(128, why === 'Admin')) {
+      x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
+    }
+    x.arm(again, config.timeout)
+  } else if (x.asked(129, config.assisted && !state.revoking && !(renewsInheritedGrant(x) && state.granted))) {
+    if (!x.asked(130, why === 'Admin' || !state.consulting)) return // it has asked
+    state.reason = x.wrote(131, why)
+    state.consulting = x.wrote(132, true)
     x.emit(Consult$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
@@ -1948,27 +2164,27 @@ function elect(x: TicketWork, why: Reason): void {
 
 /**
  * Asks all members for their votes. The term increases if the current one may have had an owner, or its vote is already cast.
- * (spec/ticket/election.mu:53)
+ * (spec/ticket/election.mu:58)
  */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.consulting = x.wrote(115, false)
-  if (x.asked(116, state.committed >= state.term)) {
-    state.term = x.wrote(117, int(state.term + 1, 'spec/ticket/election.mu:55:36'))
+  state.consulting = x.wrote(133, false)
+  if (x.asked(134, state.committed >= state.term)) {
+    state.term = x.wrote(135, int(state.term + 1, 'spec/ticket/election.mu:60:36'))
   }
   state.term = x.wrote(
-    118,
+    136,
     Math.max(
       state.term,
-      int(state.spent + 1, 'spec/ticket/election.mu:56:23'),
-      int(state.lastOwned + 1, 'spec/ticket/election.mu:56:38'),
+      int(state.spent + 1, 'spec/ticket/election.mu:61:23'),
+      int(state.lastOwned + 1, 'spec/ticket/election.mu:61:38'),
     ),
   )
-  x.become(119, 'Candidate')
-  state.leader = x.wrote(120, null)
-  state.votedFor = x.wrote(121, self)
-  state.votes = x.wrote(122, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(123, why)
+  x.become(137, 'Candidate')
+  state.leader = x.wrote(138, null)
+  state.votedFor = x.wrote(139, self)
+  state.votes = x.wrote(140, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(141, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(
@@ -1985,17 +2201,17 @@ function campaign(x: TicketWork, why: Reason): void {
 
 /**
  * Adopts a peer's term. That term may have had an owner, so a registry holds the next election in a later one.
- * (spec/ticket/election.mu:69)
+ * (spec/ticket/election.mu:74)
  */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
-  state.term = x.wrote(124, Math.max(state.term, theirs))
-  if (x.asked(125, skipsContestedTerms(x))) {
-    state.committed = x.wrote(126, state.term)
+  state.term = x.wrote(142, Math.max(state.term, theirs))
+  if (x.asked(143, skipsContestedTerms(x))) {
+    state.committed = x.wrote(144, state.term)
   }
 }
 
-/** spec/ticket/election.mu:100 */
+/** spec/ticket/election.mu:109 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -2003,37 +2219,37 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       kind: 'Rejected',
       result: why,
       leader: state.leader,
-      term: state.term,
-      validFor: x.left('spec/ticket/election.mu:101:70', expires),
+      term: knownTerm(x),
+      validFor: x.left('spec/ticket/election.mu:110:77', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket/election.mu:104 */
+/** spec/ticket/election.mu:113 */
 function recordVote(x: TicketWork, choice: NodeId): void {
   const { state } = x
-  state.spent = x.wrote(127, state.term)
-  state.spentOn = x.wrote(128, choice)
+  state.spent = x.wrote(145, state.term)
+  state.spentOn = x.wrote(146, choice)
 }
 
 /**
  * Votes once in each term. A site that was waiting to start its own election lets this one end first.
- * (spec/ticket/election.mu:110)
+ * (spec/ticket/election.mu:119)
  */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
-  const { config, self, state } = x
+  const { config, state } = x
   const newer = theirs > state.term
-  if (x.asked(129, newer)) {
-    state.term = x.wrote(130, theirs)
-    state.votedFor = x.wrote(131, null)
+  if (x.asked(147, newer)) {
+    state.term = x.wrote(148, theirs)
+    state.votedFor = x.wrote(149, null)
   }
-  state.votedFor = x.wrote(132, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
-  if (x.asked(133, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
+  state.votedFor = x.wrote(150, votesOncePerTerm(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(151, votesOncePerTerm(x) && theirs > state.spent && state.votedFor === peer)) {
     recordVote(x, peer)
   }
-  if (x.asked(134, !has(state.armed, expires))) {
-    state.leader = x.wrote(135, null)
+  if (x.asked(152, !has(state.armed, expires))) {
+    state.leader = x.wrote(153, null)
     x.cancel(lost)
   }
   const own = ownOffer(x)
@@ -2043,41 +2259,42 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
       leader: state.votedFor,
       term: state.term,
       offer: has(state.armed, expires) ? null : own,
+      incarnation: 0,
     }),
     peer,
   )
   // this member has no election of its own to postpone
-  if (!x.asked(136, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(137, !has(state.armed, expires))) return // the owner is reacquiring the ticket
-  x.become(138, 'Follower')
+  if (!x.asked(154, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(155, !has(state.armed, expires))) return // the owner is reacquiring the ticket
+  x.become(156, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(139, has(config.sites, self))) {
+  if (x.asked(157, isSite(x))) {
     x.arm(again, config.timeout)
   }
 }
 
-/** spec/ticket/election.mu:216 */
+/** spec/ticket/election.mu:226 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
-  const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket/election.mu:219:17', commit)
+  const safe = !has(state.armed, commit) || subset(sites(x), keysOf(state.votes))
+  const waits = x.left('spec/ticket/election.mu:229:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  if (x.asked(140, votesOncePerTerm(x))) {
+  if (x.asked(158, votesOncePerTerm(x))) {
     recordVote(x, self)
   }
-  x.become(141, 'Leader')
+  x.become(159, 'Leader')
   resetForOwner(x, self)
-  state.forced = x.wrote(142, vouched)
-  state.revoked = x.wrote(143, false)
-  state.committed = x.wrote(144, state.term)
-  state.lastOwned = x.wrote(145, state.term)
-  if (x.asked(146, !safe)) {
-    x.arm(commit, delay(waits, 'spec/ticket/election.mu:229:19'))
+  state.forced = x.wrote(160, vouched)
+  state.revoked = x.wrote(161, false)
+  state.committed = x.wrote(162, state.term)
+  state.lastOwned = x.wrote(163, state.term)
+  if (x.asked(164, !safe)) {
+    x.arm(commit, delay(waits, 'spec/ticket/election.mu:239:19'))
   }
   x.arm(
     expires,
@@ -2086,63 +2303,77 @@ function win(x: TicketWork): void {
         ? int(
             config.expire -
               div(
-                int(2 * config.expire, 'spec/ticket/election.mu:230:71'),
+                int(2 * config.expire, 'spec/ticket/election.mu:240:71'),
                 config.drift,
-                'spec/ticket/election.mu:230:71',
+                'spec/ticket/election.mu:240:71',
               ),
-            'spec/ticket/election.mu:230:55',
+            'spec/ticket/election.mu:240:55',
           )
         : config.expire,
-      'spec/ticket/election.mu:230:5',
+      'spec/ticket/election.mu:240:5',
     ),
   )
   sendHeartbeat(x)
 }
 
-/** Begins to collect acknowledgements for a request. (spec/ticket/ticket.mu:318) */
+/** Begins to collect acknowledgements for a request. (spec/ticket/ticket.mu:329) */
 function beginRequest(x: TicketWork, request: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(147, request)
-  state.acked = x.wrote(148, setOf<NodeId>([self]))
-  state.blanks = x.wrote(149, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(150, 0)
+  state.asked = x.wrote(165, request)
+  state.acked = x.wrote(166, setOf<NodeId>([self]))
+  state.blanks = x.wrote(167, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(168, 0)
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket/ticket.mu:326 */
+/** spec/ticket/ticket.mu:337 */
 function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
   const { config, state } = x
   if (request === 'OfHeartbeat') {
-    const valid: number = promisesFullLease(x) ? config.expire : x.left('spec/ticket/ticket.mu:329:68', expires)
-    x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), recipients)
+    const valid: number = promisesFullLease(x) ? config.expire : x.left('spec/ticket/ticket.mu:340:68', expires)
+    x.send(
+      Heartbeat$({
+        kind: 'Heartbeat',
+        term: state.term,
+        validFor: valid,
+        round: state.round,
+        incarnation: ownIncarnation(x),
+      }),
+      recipients,
+    )
   } else if (request === 'OfUpdate') {
     x.send(
-      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:332:47', expires) }),
+      Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket/ticket.mu:343:47', expires) }),
       recipients,
     )
   } else {
     x.send(
-      Revoke$({ kind: 'Revoke', term: ordersByLastOwned(x) ? state.lastOwned : state.term, drained: waitsForStop(x) }),
+      Revoke$({
+        kind: 'Revoke',
+        term: ordersByLastOwned(x) ? state.lastOwned : state.term,
+        drained: waitsForStop(x),
+        incarnation: ownIncarnation(x),
+      }),
       recipients,
     )
   }
 }
 
-/** spec/ticket/ticket.mu:356 */
+/** spec/ticket/ticket.mu:368 */
 function retransmit(x: TicketWork): void {
   const { config, state } = x
-  if (!x.asked(151, state.asked !== null)) return // no request is outstanding
+  if (!x.asked(169, state.asked !== null)) return // no request is outstanding
   const request = state.asked
   if (request !== null) {
-    if (x.asked(152, state.retry < config.retries)) {
-      state.retry = x.wrote(153, int(state.retry + 1, '359:16'))
+    if (x.asked(170, state.retry < config.retries)) {
+      state.retry = x.wrote(171, int(state.retry + 1, '371:16'))
       sendRequest(x, request, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
-      state.asked = x.wrote(154, null)
-      if (x.asked(155, request === 'OfHeartbeat')) {
+      state.asked = x.wrote(172, null)
+      if (x.asked(173, request === 'OfHeartbeat')) {
         sendHeartbeat(x)
-      } else if (x.asked(156, request === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(174, request === 'OfRevoke' && state.revoking)) {
         x.arm(again, config.timeout)
       }
     }
@@ -2196,9 +2427,17 @@ function guardsPromisedTerm(x: TicketGiven): boolean {
 }
 
 /**
+ * No message takes a member back to a term before the latest that had an owner. A restart therefore finds the term of its promise,
+ * and a site never owns the ticket again in a term that it has ended. (spec/ticket/registry-rules.mu:32)
+ */
+function keepsTermsInOrder(x: TicketGiven): boolean {
+  return strict(x)
+}
+
+/**
  * A member that starts without stored state is blank: it may have forgotten a promise. Its acknowledgement does not count towards
  * the majority of a new owner, unless all sites answer or an operator grants with `--immediate`.
- * (spec/ticket/registry-rules.mu:32)
+ * (spec/ticket/registry-rules.mu:36)
  */
 function discountsBlankMembers(x: TicketGiven): boolean {
   return strict(x)
@@ -2206,7 +2445,7 @@ function discountsBlankMembers(x: TicketGiven): boolean {
 
 /**
  * A member votes for one candidate in each term, and remembers that vote when a lease ends. A winner counts as having voted.
- * (spec/ticket/registry-rules.mu:37)
+ * (spec/ticket/registry-rules.mu:41)
  */
 function votesOncePerTerm(x: TicketGiven): boolean {
   return strict(x)
@@ -2214,7 +2453,7 @@ function votesOncePerTerm(x: TicketGiven): boolean {
 
 /**
  * A candidate with a majority waits only for the sites other than the former owner, and for no site if its own has the grant. boothd
- * waits for all members, or for the timeout. (spec/ticket/registry-rules.mu:41)
+ * waits for all members, or for the timeout. (spec/ticket/registry-rules.mu:45)
  */
 function electsEarly(x: TicketGiven): boolean {
   return strict(x)
@@ -2222,7 +2461,7 @@ function electsEarly(x: TicketGiven): boolean {
 
 /**
  * A term that another member has reported, or in which another candidate got a vote, may have had an owner. The next election
- * therefore uses a later term. (spec/ticket/registry-rules.mu:45)
+ * therefore uses a later term. (spec/ticket/registry-rules.mu:49)
  */
 function skipsContestedTerms(x: TicketGiven): boolean {
   return strict(x)
@@ -2231,7 +2470,7 @@ function skipsContestedTerms(x: TicketGiven): boolean {
 /**
  * A member rejects a heartbeat of a term that it knows to have ended, where boothd drops it. A confirmed owner then moves to a later
  * term, and so does a candidate that the rejecting member still names as the owner.
- * (spec/ticket/registry-rules.mu:49)
+ * (spec/ticket/registry-rules.mu:53)
  */
 function catchesUpOnTerm(x: TicketGiven): boolean {
   return strict(x)
@@ -2239,7 +2478,7 @@ function catchesUpOnTerm(x: TicketGiven): boolean {
 
 /**
  * A candidate ignores a rejection that answers an earlier request, predates a later grant, or names the site that has just released
- * the ticket. (spec/ticket/registry-rules.mu:53)
+ * the ticket. (spec/ticket/registry-rules.mu:57)
  */
 function ignoresStaleRejections(x: TicketGiven): boolean {
   return strict(x)
@@ -2247,7 +2486,7 @@ function ignoresStaleRejections(x: TicketGiven): boolean {
 
 /**
  * A candidate that is rejected because of a running lease waits for at least `recheck`. boothd waits for at least `timeout`.
- * (spec/ticket/registry-rules.mu:56)
+ * (spec/ticket/registry-rules.mu:60)
  */
 function rechecksSoon(x: TicketGiven): boolean {
   return strict(x)
@@ -2255,7 +2494,7 @@ function rechecksSoon(x: TicketGiven): boolean {
 
 /**
  * Members store that the ticket has lost its owner, and report that in `MyIndex`. An election then follows even if all of them restart.
- * (spec/ticket/registry-rules.mu:59)
+ * (spec/ticket/registry-rules.mu:63)
  */
 function tracksVacancy(x: TicketGiven): boolean {
   return strict(x)
@@ -2263,7 +2502,7 @@ function tracksVacancy(x: TicketGiven): boolean {
 
 /**
  * A site that knows of no owner learns from `MyIndex` of a grant that it has missed. With `inquires`, it asks periodically.
- * (spec/ticket/registry-rules.mu:62)
+ * (spec/ticket/registry-rules.mu:66)
  */
 function learnsMissedGrants(x: TicketGiven): boolean {
   return strict(x)
@@ -2271,7 +2510,7 @@ function learnsMissedGrants(x: TicketGiven): boolean {
 
 /**
  * The owner answers a site's `AskStatus` with a heartbeat too. The acknowledgement carries that site's current offer.
- * (spec/ticket/registry-rules.mu:65)
+ * (spec/ticket/registry-rules.mu:69)
  */
 function pollsOffers(x: TicketGiven): boolean {
   return strict(x)
@@ -2279,7 +2518,7 @@ function pollsOffers(x: TicketGiven): boolean {
 
 /**
  * A site revokes a grant that was in its CIB before the member started. boothd keeps it for at most one lease, and tries to reacquire
- * the ticket. (spec/ticket/registry-rules.mu:71)
+ * the ticket. (spec/ticket/registry-rules.mu:75)
  */
 function revokesOldGrant(x: TicketGiven): boolean {
   return strict(x)
@@ -2287,7 +2526,7 @@ function revokesOldGrant(x: TicketGiven): boolean {
 
 /**
  * A floating member that finds the grant in its cluster stands for election without an eligibility check. It renews that grant before
- * it begins a handover. (spec/ticket/registry-rules.mu:75)
+ * it begins a handover. (spec/ticket/registry-rules.mu:79)
  */
 function renewsInheritedGrant(x: TicketGiven): boolean {
   return strict(x)
@@ -2295,7 +2534,7 @@ function renewsInheritedGrant(x: TicketGiven): boolean {
 
 /**
  * A restarted owner that is not eligible for the election stops naming itself as the owner.
- * (spec/ticket/registry-rules.mu:78)
+ * (spec/ticket/registry-rules.mu:82)
  */
 function disownsWhenIneligible(x: TicketGiven): boolean {
   return strict(x)
@@ -2304,7 +2543,7 @@ function disownsWhenIneligible(x: TicketGiven): boolean {
 /**
  * Resources count as active until the site reports their stop or, if they cannot be observed, for `acquireAfter`. A `Revoke` therefore
  * means that they have stopped. Without reports, booth's protocol assumes that they stop at once.
- * (spec/ticket/registry-rules.mu:84)
+ * (spec/ticket/registry-rules.mu:88)
  */
 function waitsForStop(x: TicketGiven): boolean {
   return strict(x)
@@ -2312,7 +2551,7 @@ function waitsForStop(x: TicketGiven): boolean {
 
 /**
  * After a restart or the expiry of its own lease, a site whose resources may be active withholds its votes and acknowledgements until
- * they have had time to stop. (spec/ticket/registry-rules.mu:88)
+ * they have had time to stop. (spec/ticket/registry-rules.mu:92)
  */
 function withholdsVoteWhileActive(x: TicketGiven): boolean {
   return strict(x)
@@ -2320,7 +2559,7 @@ function withholdsVoteWhileActive(x: TicketGiven): boolean {
 
 /**
  * A former owner whose resources may be active reacquires the ticket regardless of its bid, and releases it once they have stopped.
- * (spec/ticket/registry-rules.mu:91)
+ * (spec/ticket/registry-rules.mu:95)
  */
 function reacquiresWhileActive(x: TicketGiven): boolean {
   return strict(x)
@@ -2328,7 +2567,7 @@ function reacquiresWhileActive(x: TicketGiven): boolean {
 
 /**
  * The owner hands the ticket over when its member or its whole cluster is shut down. boothd exits, and leaves the grant in the CIB.
- * (spec/ticket/registry-rules.mu:94)
+ * (spec/ticket/registry-rules.mu:98)
  */
 function handsOverOnShutdown(x: TicketGiven): boolean {
   return strict(x)
@@ -2336,7 +2575,7 @@ function handsOverOnShutdown(x: TicketGiven): boolean {
 
 /**
  * Revokes and grants are ordered by `lastOwned`, the latest term that had an owner. boothd uses `term`, which failed elections
- * raise too. (spec/ticket/registry-rules.mu:100)
+ * raise too. (spec/ticket/registry-rules.mu:104)
  */
 function ordersByLastOwned(x: TicketGiven): boolean {
   return strict(x)
@@ -2344,7 +2583,7 @@ function ordersByLastOwned(x: TicketGiven): boolean {
 
 /**
  * A revoke succeeds only when a majority has acknowledged it, so that no election can undo it. boothd needs no acknowledgement.
- * (spec/ticket/registry-rules.mu:103)
+ * (spec/ticket/registry-rules.mu:107)
  */
 function revokesByMajority(x: TicketGiven): boolean {
   return strict(x)
@@ -2352,58 +2591,194 @@ function revokesByMajority(x: TicketGiven): boolean {
 
 /**
  * A grant waits for `acquireAfter` after a revoke whose resources may still be stopping: one that is not `drained`, or that was stored
- * before a restart. (spec/ticket/registry-rules.mu:107)
+ * before a restart. (spec/ticket/registry-rules.mu:111)
  */
 function waitsAfterRevoke(x: TicketGiven): boolean {
   return strict(x)
 }
 
-/** spec/ticket/ticket.mu:208 */
-function members({ config }: TicketGiven): SortedSet<NodeId> {
+/** spec/ticket/electorate.mu:18 */
+function members({ config, state }: TicketReading): SortedSet<NodeId> {
+  const it = state.electorate
+  if (it !== null) return it.voters
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket/ticket.mu:209 */
-function others({ config, self }: TicketGiven): SortedSet<NodeId> {
-  return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
+/** spec/ticket/electorate.mu:19 */
+function sites({ config, state }: TicketReading): SortedSet<NodeId> {
+  const it = state.electorate
+  if (it !== null) return it.sites
+  return config.sites
 }
 
-/** spec/ticket/ticket.mu:210 */
-function isMajority(x: TicketGiven, voters: SortedSet<NodeId>): boolean {
-  return 2 * size(voters) > size(members(x))
+/** spec/ticket/electorate.mu:20 */
+function mayOwn({ state }: TicketReading, site: NodeId): boolean {
+  const it = state.electorate
+  if (it !== null) return has(it.candidates, site)
+  return true
 }
 
-/** Whether this member may have forgotten a lease that it promised. (spec/ticket/ticket.mu:212) */
+/** spec/ticket/electorate.mu:21 */
+function ownIncarnation({ state }: TicketReading): number {
+  const it = state.electorate
+  if (it !== null) return it.incarnation
+  return 0
+}
+
+/** spec/ticket/electorate.mu:22 */
+function known({ state }: TicketReading, peer: NodeId): KnownPeer | null {
+  const it = state.electorate
+  if (it !== null) return get(it.peers, peer)
+  return null
+}
+
+/**
+ * A site that has only its own file does not know which majority a running lease has. It may ask only for a ticket that is new, as
+ * far as it knows, and only because of an operator's grant or bid. (spec/ticket/electorate.mu:26)
+ */
+function mayStand(x: TicketReading, why: Reason): boolean {
+  const { self, state } = x
+  const it = state.electorate
+  if (it === null) {
+    return true
+  }
+  if (it !== null) {
+    if (!mayOwn(x, self)) {
+      return false
+    }
+  }
+  if (it !== null) {
+    return it.basis === 'Shared' ||
+      state.forced ||
+      it.basis === 'OwnFile' && state.lastOwned < 0 && (why === 'Admin' || state.offer !== null)
+  }
+  return unmatched('spec/ticket/electorate.mu:26:36')
+}
+
+/**
+ * Whether a message is from the latest process of its sender. A process without stored state may reuse the terms of an earlier one.
+ * (spec/ticket/electorate.mu:34)
+ */
+function isLatest(x: TicketReading, peer: NodeId, incarnation: number): boolean {
+  const { state } = x
+  return incarnation === 0 ||
+    given(known(x, peer), it => it !== null ? it.incarnation === incarnation : state.electorate === null)
+}
+
+/**
+ * Whether the sender of a heartbeat has this member's list, or a later one. A sender that reports nothing has to be trusted.
+ * (spec/ticket/electorate.mu:38)
+ */
+function countsSameVotes(x: TicketReading, peer: NodeId, incarnation: number): boolean {
+  return isLatest(x, peer, incarnation) && given(known(x, peer), it => it !== null ? it.hasList : true)
+}
+
+/**
+ * A promise covers the owner's times, if they are longer than those in this member's file.
+ * (spec/ticket/electorate.mu:42)
+ */
+function stopTimeOf(x: TicketReading, owner: NodeId): number {
+  const { config } = x
+  const it = known(x, owner)
+  if (it !== null) return Math.max(it.acquireAfter, config.acquireAfter)
+  return config.acquireAfter
+}
+
+/** spec/ticket/electorate.mu:44 */
+function leaseOf(x: TicketReading, owner: NodeId, validFor: number): number {
+  const it = known(x, owner)
+  if (it !== null) return Math.max(it.expire, plausible(x, validFor, owner))
+  return validFor
+}
+
+/**
+ * booth's wire has seconds or milliseconds, depending on the file. A peer with the other unit must not bind this member for a
+ * thousand leases. (spec/ticket/electorate.mu:48)
+ */
+function plausible(x: TicketReading, validFor: number, source: NodeId): number {
+  const it = known(x, source)
+  if (it !== null) {
+    if (it.hasOtherUnit) {
+      return Math.min(
+        validFor,
+        int(it.expire + int(2 * it.acquireAfter, 'spec/ticket/electorate.mu:49:85'), 'spec/ticket/electorate.mu:49:73'),
+      )
+    }
+  }
+  {
+    return validFor
+  }
+}
+
+/**
+ * A term in which the owner had a lease after this member started. A model's member that never loses its state needs no evidence.
+ * (spec/ticket/electorate.mu:52)
+ */
+function termOwnedSinceStart(x: TicketReading, owner: NodeId): number | null {
+  const { config, state } = x
+  const it = known(x, owner)
+  if (it !== null) return it.ownedTerm
+  return state.electorate === null && !config.volatile && !config.floating ? state.term : null
+}
+
+/** spec/ticket/electorate.mu:93 */
+function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
+  const { state } = x
+  return LeaseFacts$({
+    promisee: promisee(x),
+    blank: isBlank(x),
+    ownedTerm: isOwner ? state.term : null,
+    version: state.phase === 'Leader' && state.confirmed || state.granted || has(state.armed, hold)
+      ? state.leaseVersion
+      : null,
+  })
+}
+
+/** spec/ticket/ticket.mu:216 */
+function others(x: TicketReading): SortedSet<NodeId> {
+  const { self } = x
+  return without(members(x), setOf<NodeId>([self]))
+}
+
+/** spec/ticket/ticket.mu:217 */
+function isMajority(x: TicketReading, voters: SortedSet<NodeId>): boolean {
+  return 2 * size(intersect(voters, members(x))) > size(members(x))
+}
+
+/** Whether this member may have forgotten a lease that it promised. (spec/ticket/ticket.mu:219) */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return discountsBlankMembers(x) && !state.complete
 }
 
-/** spec/ticket/ticket.mu:213 */
+/** spec/ticket/ticket.mu:220 */
 function isSite({ config, self }: TicketGiven): boolean {
   return has(config.sites, self)
 }
 
-/** Whether the ownership of this term is known to have ended. (spec/ticket/ticket.mu:215) */
-function isOver({ state }: TicketReading, theirs: number): boolean {
-  return state.revoked ? theirs <= state.lastOwned : theirs < state.committed
+/** Whether the ownership of this term is known to have ended. (spec/ticket/ticket.mu:222) */
+function isOver(x: TicketReading, theirs: number): boolean {
+  const { state } = x
+  return state.revoked
+    ? theirs <= state.lastOwned
+    : theirs < state.committed || keepsTermsInOrder(x) && theirs < state.lastOwned
 }
 
-/** A silent member does not vote, acknowledge or stand for election. (spec/ticket/ticket.mu:217) */
+/** A silent member does not vote, acknowledge or stand for election. (spec/ticket/ticket.mu:225) */
 function isSilent({ config, state }: TicketReading): boolean {
   return config.floating && !(state.resumed && state.principal)
 }
 
-/** Whether site `a` wins a tie against site `b`. (spec/ticket/ticket.mu:219) */
+/** Whether site `a` wins a tie against site `b`. (spec/ticket/ticket.mu:227) */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '220:73') < valueAt(config.positions, b, '220:95')
+    ? valueAt(config.positions, a, '228:73') < valueAt(config.positions, b, '228:95')
     : a < b
 }
 
 /**
  * A release needs another site that would take the ticket (`takers`). Without `assisted`, the stack has no `Candidacy` to make
- * offers, so the owner may always release. (spec/ticket/handover.mu:97)
+ * offers, so the owner may always release. (spec/ticket/handover.mu:99)
  */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
@@ -2411,47 +2786,85 @@ function mayRelease({ config, state }: TicketReading): boolean {
 
 /**
  * As far as this member knows, the ticket is revoked or was never granted.
- * (spec/ticket/status-exchange.mu:55)
+ * (spec/ticket/status-exchange.mu:59)
  */
 function isIdle({ state }: TicketReading): boolean {
   return state.leader === null && !state.vacant
 }
 
+/** The site to which this member has promised a lease that is still running. (spec/ticket/lease.mu:8) */
+function promisee({ state }: TicketReading): NodeId | null {
+  return state.phase === 'Follower' && has(state.armed, expires) ? state.leader : null
+}
+
+/**
+ * Whether acknowledgements of the current heartbeat can still give this site a lease.
+ * (spec/ticket/lease.mu:10)
+ */
+function awaitsLease({ state }: TicketReading): boolean {
+  return state.phase === 'Leader' && state.asked === 'OfHeartbeat' && has(state.armed, pledge)
+}
+
 /**
  * Whether no other site can hold a lease. A blank member, which started without stored state, may have promised one to a site that
- * does not answer, so it does not count towards the majority of a new owner. (spec/ticket/lease.mu:111)
+ * does not answer, so it does not count towards the majority of a new owner. (spec/ticket/lease.mu:124)
  */
 function isSoleOwner(x: TicketReading): boolean {
-  const { config, state } = x
+  const { state } = x
   return state.confirmed ||
     state.forced ||
     isMajority(x, without(state.acked, state.blanks)) ||
-    subset(config.sites, state.acked)
+    subset(sites(x), state.acked)
+}
+
+/**
+ * Whether a majority was bound to this site at one moment. Between the answers of two members, the first may have lost its state and
+ * renewed the lease of another owner. A first lease that needs several answers therefore needs each of them twice.
+ * (spec/ticket/lease.mu:128)
+ */
+function wereBoundTogether(x: TicketReading): boolean {
+  const { state } = x
+  return state.confirmed ||
+    !discountsBlankMembers(x) ||
+    size(members(x)) <= 3 ||
+    isMajority(x, intersect(state.acked, state.ackedBefore))
 }
 
 /**
  * Whether this is a former owner whose resources may still be active. It reacquires the ticket regardless of its bid, and releases
- * it when they have stopped. (spec/ticket/election.mu:29)
+ * it when they have stopped. (spec/ticket/election.mu:34)
  */
 function isStopping(x: TicketReading): boolean {
   const { state } = x
   return reacquiresWhileActive(x) && state.active && state.reason === 'Reacquire'
 }
 
-/**
- * The members whose votes a candidate awaits until the election timeout, even if it has a majority.
- * (spec/ticket/election.mu:149)
- */
-function awaited(x: TicketReading): SortedSet<NodeId> {
-  const { config, self, state } = x
-  return !electsEarly(x)
-    ? members(x)
-    : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
+/** A floating member's `term` begins at 0, whatever its predecessor knew. (spec/ticket/election.mu:107) */
+function knownTerm(x: TicketReading): number {
+  const { state } = x
+  return keepsTermsInOrder(x) ? Math.max(state.term, state.lastOwned) : state.term
 }
 
-/** The number of votes for this site. (spec/ticket/election.mu:162) */
-function mine({ self, state }: TicketReading): number {
-  return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
+/**
+ * The members whose votes a candidate awaits until the election timeout, even if it has a majority.
+ * (spec/ticket/election.mu:158)
+ */
+function awaited(x: TicketReading): SortedSet<NodeId> {
+  const { self, state } = x
+  return !electsEarly(x)
+    ? members(x)
+    : state.granted ? emptySet<NodeId>() : without(sites(x), setOf<NodeId>([state.former ?? self]))
+}
+
+/** The number of votes for this site. (spec/ticket/election.mu:172) */
+function mine(x: TicketReading): number {
+  const { self, state } = x
+  return size(
+    intersect(
+      setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
+      members(x),
+    ),
+  )
 }
 
 const settings: Settings<TicketConfig> = {
@@ -2516,341 +2929,380 @@ const settings: Settings<TicketConfig> = {
   ],
 }
 
-const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 248, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 249, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 250, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
-  /* 3 */ { kind: 'assign', file, line: 251, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 4 */ { kind: 'assign', file, line: 252, column: 5, text: 'granted := false', field: 'granted' },
-  /* 5 */ { kind: 'assign', file, line: 253, column: 5, text: 'active := false', field: 'active' },
-  /* 6 */ { kind: 'assign', file, line: 254, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 7 */ { kind: 'assign', file, line: 255, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 8 */ { kind: 'assign', file, line: 256, column: 5, text: 'complete := false', field: 'complete' },
-  /* 9 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'become Init', field: 'phase' },
-  /* 10 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 38, column: 5, text: 'complete := false', field: 'complete' },
-  /* 11 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'not revoked' },
-  /* 12 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 39, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 13 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 41, column: 8, text: 'active' },
-  /* 14 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 49, column: 5, text: 'become Init', field: 'phase' },
-  /* 15 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 36, column: 10, text: 'config.assisted and peer in config.sites', reason: 'bids are off, or the peer is not a site' },
-  /* 16 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 17 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 38, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 18 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 39, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
-  /* 19 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 13, column: 10, text: 'not releasing', reason: 'a release is in progress' },
-  /* 20 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 14, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 21 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 25, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
-  /* 22 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 27, column: 8, text: 'not leaving' },
-  /* 23 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 57, column: 5, text: 'committed := last', field: 'committed' },
-  /* 24 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 58, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 25 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 59, column: 5, text: 'become Init', field: 'phase' },
-  /* 26 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 61, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 27 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 82, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
-  /* 28 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 83, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 29 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 100, column: 8, text: 'config.assisted' },
-  /* 30 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 133, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 31 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 134, column: 8, text: 'granted and config.reports' },
-  /* 32 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 136, column: 15, text: 'granted' },
-  /* 33 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 144, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 34 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 147, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 35 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 149, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 36 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 152, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 37 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 154, column: 10, text: 'not leaving' },
-  /* 38 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 156, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 39 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 159, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 40 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 164, column: 8, text: 'revoked and not revokesByMajority()' },
-  /* 41 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 169, column: 8, text: 'revoking' },
-  /* 42 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 170, column: 8, text: 'revoking and result == Success' },
-  /* 43 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 171, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 44 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 177, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 45 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 178, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 46 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 179, column: 5, text: 'retired := true', field: 'retired' },
-  /* 47 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 9, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 48 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 10, column: 5, text: 'granted := grant', field: 'granted' },
-  /* 49 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 13, column: 8, text: 'grant' },
-  /* 50 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 14, column: 7, text: 'active := true', field: 'active' },
-  /* 51 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 15, column: 7, text: 'unverified := false', field: 'unverified' },
-  /* 52 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 18, column: 15, text: 'not config.reports' },
-  /* 53 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 8, text: 'not waitsForStop()' },
-  /* 54 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 25, column: 29, text: 'active := false', field: 'active' },
-  /* 55 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 55, text: 'active and not armed(grace)' },
-  /* 56 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 58, column: 8, text: 'config.inquires and learnsMissedGrants() and isSite()' },
-  /* 57 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 70, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 58 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 71, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 59 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 72, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
-  /* 60 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 73, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 61 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 73, column: 34, text: 'asked := None', field: 'asked' },
-  /* 62 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 14, column: 5, text: 'become Follower', field: 'phase' },
-  /* 63 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 16, column: 8, text: 'guardsPromisedTerm()' },
-  /* 64 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 16, column: 31, text: 'promisedTerm := latest', field: 'pledged' },
-  /* 65 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 17, column: 8, text: 'source == owner' },
-  /* 66 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 18, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 67 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 19, column: 5, text: 'term := theirs', field: 'term' },
-  /* 68 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 20, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 69 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 22, column: 8, text: 'granted' },
-  /* 70 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 23, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 71 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 48, column: 5, text: 'committed := term', field: 'committed' },
-  /* 72 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 49, column: 5, text: 'become Follower', field: 'phase' },
-  /* 73 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 51, column: 5, text: 'vacant := tracksVacancy()', field: 'vacant' },
-  /* 74 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 52, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 75 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 54, column: 5, text: 'reason := why', field: 'reason' },
-  /* 76 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 55, column: 8, text: 'electsEarly() and last != Some(self)' },
-  /* 77 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 55, column: 47, text: 'former := last', field: 'former' },
-  /* 78 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 57, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
-  /* 79 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 61, column: 8, text: 'timesLeaseFromHeartbeat()' },
-  /* 80 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 62, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 81 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 63, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 82 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 115, column: 5, text: 'complete := discountsBlankMembers()', field: 'complete' },
-  /* 83 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 123, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 84 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 124, column: 5, text: 'forced := false', field: 'forced' },
-  /* 85 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 130, column: 8, text: 'not willing' },
-  /* 86 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 130, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 87 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 131, column: 8, text: 'revoking or leaving or releasing' },
-  /* 88 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 133, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 89 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 142, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
-  /* 90 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 144, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
-  /* 91 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 145, column: 10, text: 'not timesLeaseFromHeartbeat() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 92 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 146, column: 8, text: 'not granted' },
-  /* 93 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 147, column: 5, text: 'unanswered := {}', field: 'unanswered' },
-  /* 94 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 195, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 95 */ { kind: 'assign', file, line: 275, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 96 */ { kind: 'assign', file, line: 276, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 97 */ { kind: 'assign', file, line: 277, column: 5, text: 'asked := None', field: 'asked' },
-  /* 98 */ { kind: 'assign', file, line: 278, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 99 */ { kind: 'assign', file, line: 279, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 100 */ { kind: 'assign', file, line: 280, column: 5, text: 'forced := false', field: 'forced' },
-  /* 101 */ { kind: 'assign', file, line: 281, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 102 */ { kind: 'assign', file, line: 282, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 103 */ { kind: 'assign', file, line: 283, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 104 */ { kind: 'assign', file, line: 284, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 105 */ { kind: 'assign', file, line: 285, column: 5, text: 'former := None', field: 'former' },
-  /* 106 */ { kind: 'assign', file, line: 286, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 107 */ { kind: 'assign', file, line: 287, column: 5, text: 'released := None', field: 'released' },
-  /* 108 */ { kind: 'assign', file, line: 288, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
-  /* 109 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 15, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
-  /* 110 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 111 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 17, column: 8, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
-  /* 112 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 18, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 113 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 19, column: 7, text: 'reason := why', field: 'reason' },
-  /* 114 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 20, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 115 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 54, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 116 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 55, column: 8, text: 'committed >= term' },
-  /* 117 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 55, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 118 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 56, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
-  /* 119 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 57, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 120 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 58, column: 5, text: 'leader := None', field: 'leader' },
-  /* 121 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 59, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 122 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 123 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 5, text: 'reason := why', field: 'reason' },
-  /* 124 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 70, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 125 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 71, column: 8, text: 'skipsContestedTerms()' },
-  /* 126 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 71, column: 32, text: 'committed := term', field: 'committed' },
-  /* 127 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 105, column: 5, text: 'votedTerm := term', field: 'spent' },
-  /* 128 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 106, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
-  /* 129 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 112, column: 8, text: 'newer' },
-  /* 130 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 113, column: 7, text: 'term := theirs', field: 'term' },
-  /* 131 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 114, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 132 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 116, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 133 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 117, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
-  /* 134 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 118, column: 8, text: 'not armed(expires)' },
-  /* 135 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 119, column: 7, text: 'leader := None', field: 'leader' },
-  /* 136 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 125, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
-  /* 137 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 126, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
-  /* 138 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 127, column: 5, text: 'become Follower', field: 'phase' },
-  /* 139 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 129, column: 8, text: 'self in config.sites' },
-  /* 140 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 222, column: 8, text: 'votesOncePerTerm()' },
-  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 223, column: 5, text: 'become Leader', field: 'phase' },
-  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 225, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 143 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 226, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 227, column: 5, text: 'committed := term', field: 'committed' },
-  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 228, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 146 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 229, column: 8, text: 'not safe' },
-  /* 147 */ { kind: 'assign', file, line: 319, column: 5, text: 'asked := Some(request)', field: 'asked' },
-  /* 148 */ { kind: 'assign', file, line: 320, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 149 */ { kind: 'assign', file, line: 321, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 150 */ { kind: 'assign', file, line: 322, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 151 */ { kind: 'when', file, line: 357, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
-  /* 152 */ { kind: 'if', file, line: 358, column: 8, text: 'retry < config.retries' },
-  /* 153 */ { kind: 'assign', file, line: 359, column: 7, text: 'retry := retry + 1', field: 'retry' },
-  /* 154 */ { kind: 'assign', file, line: 363, column: 7, text: 'asked := None', field: 'asked' },
-  /* 155 */ { kind: 'if', file, line: 365, column: 10, text: 'request == OfHeartbeat' },
-  /* 156 */ { kind: 'if', file, line: 367, column: 17, text: 'request == OfRevoke and revoking' },
-  /* 157 */ { kind: 'if', file, line: 224, column: 8, text: 'config.volatile or config.floating' },
-  /* 158 */ { kind: 'when', file, line: 225, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
-  /* 159 */ { kind: 'if', file, line: 226, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 160 */ { kind: 'assign', file, line: 226, column: 66, text: 'committed := term', field: 'committed' },
-  /* 161 */ { kind: 'if', file, line: 227, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
-  /* 162 */ { kind: 'assign', file, line: 227, column: 51, text: 'vacant := true', field: 'vacant' },
-  /* 163 */ { kind: 'if', file, line: 228, column: 8, text: 'isBlank()' },
-  /* 164 */ { kind: 'if', file, line: 229, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 165 */ { kind: 'assign', file, line: 229, column: 50, text: 'active := true', field: 'active' },
-  /* 166 */ { kind: 'assign', file, line: 230, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
-  /* 167 */ { kind: 'if', file, line: 231, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 168 */ { kind: 'if', file, line: 232, column: 8, text: 'granted and not revokesOldGrant()' },
-  /* 169 */ { kind: 'if', file, line: 232, column: 68, text: 'active' },
-  /* 170 */ { kind: 'if', file, line: 234, column: 8, text: 'waitsAfterRevoke() and revoked' },
-  /* 171 */ { kind: 'if', file, line: 235, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 172 */ { kind: 'assign', file, line: 237, column: 7, text: 'become Follower', field: 'phase' },
-  /* 173 */ { kind: 'if', file, line: 238, column: 10, text: 'guardsPromisedTerm()' },
-  /* 174 */ { kind: 'assign', file, line: 238, column: 33, text: 'promisedTerm := term', field: 'pledged' },
-  /* 175 */ { kind: 'assign', file, line: 259, column: 20, text: 'complete := true', field: 'complete' },
-  /* 176 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 9, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
-  /* 177 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 10, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 178 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 11, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 179 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 12, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 180 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 13, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 181 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 14, column: 8, text: 'inUse or revoked' },
-  /* 182 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 14, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 183 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 15, column: 8, text: 'revoked' },
-  /* 184 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 16, column: 7, text: 'term := last', field: 'term' },
-  /* 185 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 7, text: 'committed := last', field: 'committed' },
-  /* 186 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 20, column: 5, text: 'active := true', field: 'active' },
-  /* 187 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 21, column: 8, text: 'principal' },
-  /* 188 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 22, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 189 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 7, text: 'granted := true', field: 'granted' },
-  /* 190 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 191 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
-  /* 192 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
-  /* 193 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
-  /* 194 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
-  /* 195 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
-  /* 196 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 197 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 198 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
-  /* 199 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
-  /* 200 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 201 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
-  /* 202 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
-  /* 203 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
-  /* 204 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
-  /* 205 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 206 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
-  /* 207 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 208 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 39, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
-  /* 209 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
-  /* 210 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 42, column: 8, text: 'not revoked' },
-  /* 211 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 44, column: 10, text: 'waitsAfterRevoke() and not drained' },
-  /* 212 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'revoking' },
-  /* 213 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 47, column: 8, text: 'ordersByLastOwned()' },
-  /* 214 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 49, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 215 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 70, column: 15, text: 'isSilent()' },
-  /* 216 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 71, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 217 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 72, column: 18, text: 'not isSite()' },
-  /* 218 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 25, text: 'owner != self' },
-  /* 219 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 76, column: 12, text: 'revoking' },
-  /* 220 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 90, column: 25, text: 'owner != self' },
-  /* 221 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 91, column: 15, text: 'mayRelease()' },
-  /* 222 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 109, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
-  /* 223 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 111, column: 8, text: 'ours and command == ToRevoke' },
-  /* 224 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 111, column: 58, text: 'ours and mayRelease()' },
-  /* 225 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 123, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 226 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 124, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
-  /* 227 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 29, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 228 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 31, column: 21, text: 'active := false', field: 'active' },
-  /* 229 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 36, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 230 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 36, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 231 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 41, column: 5, text: 'active := false', field: 'active' },
-  /* 232 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 46, column: 8, text: 'phase != Leader' },
-  /* 233 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 51, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 234 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 235 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 236 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'committed := term', field: 'committed' },
-  /* 237 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 55, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 238 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 58, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
-  /* 239 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 5, text: 'active := true', field: 'active' },
-  /* 240 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 60, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 241 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 7, text: 'granted := true', field: 'granted' },
-  /* 242 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 243 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 16, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
-  /* 244 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 30, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 245 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 32, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 246 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 38, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 247 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 39, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 248 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 43, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
-  /* 249 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
-  /* 250 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 47, column: 23, text: 'one == self' },
-  /* 251 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 63, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
-  /* 252 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 29, column: 8, text: 'promiseCoversStop() or config.acquireAfter == 0s' },
-  /* 253 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 35, column: 8, text: 'withholdsVoteWhileActive() and active' },
-  /* 254 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 71, column: 8, text: 'config.assisted' },
-  /* 255 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 79, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 256 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 82, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
-  /* 257 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 85, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
-  /* 258 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 87, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 259 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 89, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 260 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 90, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
-  /* 261 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 90, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 262 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 91, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 263 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 92, column: 8, text: 'config.sites subset acked' },
-  /* 264 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 93, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 265 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 94, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
-  /* 266 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 95, column: 10, text: 'isSoleOwner()' },
-  /* 267 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 95, column: 46, text: 'armed(commit)' },
-  /* 268 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 96, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 269 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 98, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 270 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 101, column: 8, text: 'acked == members()' },
-  /* 271 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 102, column: 7, text: 'asked := None', field: 'asked' },
-  /* 272 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 162, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 273 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 164, column: 8, text: 'isOver(theirs)' },
-  /* 274 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 165, column: 10, text: 'catchesUpOnTerm()' },
-  /* 275 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 166, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
-  /* 276 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 168, column: 15, text: 'other and theirs < term' },
-  /* 277 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 177, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 278 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 178, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
-  /* 279 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 179, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 280 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 34, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 281 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 35, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 282 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 38, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 283 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 40, column: 12, text: 'reason == Admin' },
-  /* 284 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 42, column: 11, text: 'forced := false', field: 'forced' },
-  /* 285 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 44, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 286 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 46, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
-  /* 287 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 46, column: 81, text: 'leader := None', field: 'leader' },
-  /* 288 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 47, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 289 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 75, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 290 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 79, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 291 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 84, column: 8, text: 'revoked and outdated' },
-  /* 292 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 91, column: 15, text: 'owned and not givenAway' },
-  /* 293 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 93, column: 15, text: 'theirs < term or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
-  /* 294 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 95, column: 15, text: 'not armed(hold)' },
-  /* 295 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 133, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
-  /* 296 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 134, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 297 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 137, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 298 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 138, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 299 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 139, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 300 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 140, column: 7, text: 'committed := term', field: 'committed' },
-  /* 301 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 141, column: 7, text: 'become Follower', field: 'phase' },
-  /* 302 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 143, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 303 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 154, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
-  /* 304 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 166, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
-  /* 305 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 169, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
-  /* 306 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 172, column: 23, text: 'one == self' },
-  /* 307 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 173, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
-  /* 308 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 178, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
-  /* 309 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 181, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 310 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 184, column: 18, text: 'result == YouOutdated' },
-  /* 311 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 185, column: 9, text: 'become Init', field: 'phase' },
-  /* 312 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 187, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 313 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 189, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 314 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 191, column: 12, text: 'granted' },
-  /* 315 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 195, column: 9, text: 'become Follower', field: 'phase' },
-  /* 316 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 196, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 317 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 206, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
-  /* 318 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 208, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 319 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 210, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 320 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 236, column: 8, text: 'not isSite()' },
-  /* 321 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 238, column: 15, text: 'isSilent()' },
-  /* 322 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 240, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 323 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 244, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
-  /* 324 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 245, column: 10, text: 'immediate' },
-  /* 325 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 251, column: 10, text: 'phase != Candidate' },
-  /* 326 */ { kind: 'if', file, line: 304, column: 8, text: '2 * mine() > size(members())' },
-  /* 327 */ { kind: 'if', file, line: 308, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
-  /* 328 */ { kind: 'assign', file, line: 309, column: 9, text: 'committed := term', field: 'committed' },
-  /* 329 */ { kind: 'assign', file, line: 311, column: 7, text: 'become Follower', field: 'phase' },
-  /* 330 */ { kind: 'assign', file, line: 312, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 331 */ { kind: 'if', file, line: 341, column: 8, text: 'leader == Some(self)' },
-  /* 332 */ { kind: 'if', file, line: 343, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 333 */ { kind: 'if', file, line: 346, column: 15, text: 'config.floating and committed < 0' },
+const sitesOfTicket: readonly Site[] = [
+  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 78, column: 10, text: 'armed(restartWait) and longest > promisedFor', reason: 'the wait covers every lease' },
+  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 80, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
+  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 84, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 3 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 84, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 4 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 85, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
+  /* 5 */ { kind: 'assign', file, line: 257, column: 5, text: 'leader := None', field: 'leader' },
+  /* 6 */ { kind: 'assign', file, line: 258, column: 5, text: 'term := 0', field: 'term' },
+  /* 7 */ { kind: 'assign', file, line: 259, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
+  /* 8 */ { kind: 'assign', file, line: 260, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 9 */ { kind: 'assign', file, line: 261, column: 5, text: 'granted := false', field: 'granted' },
+  /* 10 */ { kind: 'assign', file, line: 262, column: 5, text: 'active := false', field: 'active' },
+  /* 11 */ { kind: 'assign', file, line: 263, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 12 */ { kind: 'assign', file, line: 264, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 13 */ { kind: 'assign', file, line: 265, column: 5, text: 'complete := false', field: 'complete' },
+  /* 14 */ { kind: 'assign', file, line: 266, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
+  /* 15 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 37, column: 5, text: 'become Init', field: 'phase' },
+  /* 16 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 38, column: 5, text: 'complete := false', field: 'complete' },
+  /* 17 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 39, column: 8, text: 'not revoked' },
+  /* 18 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 39, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 19 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 41, column: 8, text: 'active' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 49, column: 5, text: 'become Init', field: 'phase' },
+  /* 21 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 36, column: 10, text: 'config.assisted and peer in sites() and mayOwn(peer)', reason: 'bids are off, or the peer is not a site' },
+  /* 22 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 37, column: 5, text: 'takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 38, column: 5, text: 'claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 24 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 39, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'no fail-back is due' },
+  /* 25 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 13, column: 10, text: 'not releasing', reason: 'a release is in progress' },
+  /* 26 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 14, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 27 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 25, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
+  /* 28 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 27, column: 8, text: 'not leaving' },
+  /* 29 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 58, column: 5, text: 'committed := last', field: 'committed' },
+  /* 30 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 59, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 31 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 60, column: 5, text: 'become Init', field: 'phase' },
+  /* 32 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 62, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 33 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 84, column: 10, text: 'not revoking', reason: 'a revoke is in progress' },
+  /* 34 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 85, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 35 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 102, column: 8, text: 'config.assisted' },
+  /* 36 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 135, column: 10, text: 'not (renewsInheritedGrant() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 37 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 136, column: 8, text: 'granted and config.reports' },
+  /* 38 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 138, column: 15, text: 'granted' },
+  /* 39 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 146, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 40 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 149, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 41 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 151, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 42 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 154, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 43 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 156, column: 10, text: 'not leaving' },
+  /* 44 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 158, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 45 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 161, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 46 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 166, column: 8, text: 'revoked and not revokesByMajority()' },
+  /* 47 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 171, column: 8, text: 'revoking' },
+  /* 48 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 172, column: 8, text: 'revoking and result == Success' },
+  /* 49 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 173, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 50 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 179, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 51 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 180, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 52 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 181, column: 5, text: 'retired := true', field: 'retired' },
+  /* 53 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 9, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 54 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 10, column: 5, text: 'granted := grant', field: 'granted' },
+  /* 55 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 13, column: 8, text: 'grant' },
+  /* 56 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 14, column: 7, text: 'active := true', field: 'active' },
+  /* 57 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 15, column: 7, text: 'unverified := false', field: 'unverified' },
+  /* 58 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 18, column: 15, text: 'not config.reports' },
+  /* 59 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 8, text: 'not waitsForStop()' },
+  /* 60 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 25, column: 29, text: 'active := false', field: 'active' },
+  /* 61 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 25, column: 55, text: 'active and not armed(grace)' },
+  /* 62 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 62, column: 8, text: 'config.inquires and learnsMissedGrants() and isSite()' },
+  /* 63 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 74, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 64 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 75, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 65 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 76, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
+  /* 66 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 77, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 67 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 77, column: 34, text: 'asked := None', field: 'asked' },
+  /* 68 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 19, column: 5, text: 'become Follower', field: 'phase' },
+  /* 69 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 21, column: 8, text: 'guardsPromisedTerm()' },
+  /* 70 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 21, column: 31, text: 'promisedTerm := latest', field: 'pledged' },
+  /* 71 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 22, column: 8, text: 'source == owner' },
+  /* 72 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 23, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 73 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 24, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 74 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 25, column: 5, text: 'term := if keepsTermsInOrder() then lastOwned else theirs', field: 'term' },
+  /* 75 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 27, column: 8, text: 'granted' },
+  /* 76 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 28, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 77 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 53, column: 5, text: 'committed := term', field: 'committed' },
+  /* 78 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 54, column: 5, text: 'become Follower', field: 'phase' },
+  /* 79 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 56, column: 5, text: 'vacant := tracksVacancy()', field: 'vacant' },
+  /* 80 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 57, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 81 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 59, column: 5, text: 'reason := why', field: 'reason' },
+  /* 82 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 60, column: 8, text: 'electsEarly() and last != Some(self)' },
+  /* 83 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 60, column: 47, text: 'former := last', field: 'former' },
+  /* 84 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 62, column: 8, text: 'former is Some(_) and size(sites()) == 2' },
+  /* 85 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 66, column: 8, text: 'timesLeaseFromHeartbeat()' },
+  /* 86 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 67, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 87 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 68, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 88 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 133, column: 5, text: 'complete := discountsBlankMembers()', field: 'complete' },
+  /* 89 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 141, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 90 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 142, column: 5, text: 'promisedFor := config.expire + config.acquireAfter', field: 'promisedFor' },
+  /* 91 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 144, column: 5, text: 'forced := false', field: 'forced' },
+  /* 92 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 150, column: 8, text: 'not willing' },
+  /* 93 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 150, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 94 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 151, column: 8, text: 'revoking or leaving or releasing' },
+  /* 95 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 153, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 96 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 162, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own the ticket, or may still be stopping' },
+  /* 97 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 164, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'the ticket is being handed over' },
+  /* 98 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 165, column: 10, text: 'not timesLeaseFromHeartbeat() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 99 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 166, column: 8, text: 'not granted' },
+  /* 100 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 167, column: 5, text: 'unanswered := {}', field: 'unanswered' },
+  /* 101 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 199, column: 8, text: 'promiseCoversStop()' },
+  /* 102 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 202, column: 10, text: 'length > promisedFor or coversEarlier' },
+  /* 103 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 202, column: 50, text: 'promisedFor := length', field: 'promisedFor' },
+  /* 104 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 223, column: 10, text: 'promisee() is Some(owner) and isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
+  /* 105 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 223, column: 40, text: 'isBlank()', reason: 'this member has forgotten nothing, or knows of no owner' },
+  /* 106 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 224, column: 10, text: 'termOwnedSinceStart(owner) is Some(owned) and not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
+  /* 107 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 224, column: 56, text: 'not isOver(owned)', reason: 'the owner\'s lease may be an earlier one' },
+  /* 108 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 230, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 109 */ { kind: 'assign', file, line: 285, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 110 */ { kind: 'assign', file, line: 286, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 111 */ { kind: 'assign', file, line: 287, column: 5, text: 'asked := None', field: 'asked' },
+  /* 112 */ { kind: 'assign', file, line: 288, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 113 */ { kind: 'assign', file, line: 289, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 114 */ { kind: 'assign', file, line: 290, column: 5, text: 'forced := false', field: 'forced' },
+  /* 115 */ { kind: 'assign', file, line: 291, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 116 */ { kind: 'assign', file, line: 292, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 117 */ { kind: 'assign', file, line: 293, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 118 */ { kind: 'assign', file, line: 294, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 119 */ { kind: 'assign', file, line: 295, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 120 */ { kind: 'assign', file, line: 296, column: 5, text: 'former := None', field: 'former' },
+  /* 121 */ { kind: 'assign', file, line: 297, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 122 */ { kind: 'assign', file, line: 298, column: 5, text: 'released := None', field: 'released' },
+  /* 123 */ { kind: 'assign', file, line: 299, column: 5, text: 'promisedTerm := 0', field: 'pledged' },
+  /* 124 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 16, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'this member cannot own the ticket' },
+  /* 125 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 17, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 126 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 18, column: 5, text: 'grantWaits := (grantWaits or why == Admin) and not mayStand(why)', field: 'grantWaits' },
+  /* 127 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 19, column: 8, text: 'not mayStand(why)' },
+  /* 128 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 20, column: 10, text: 'why == Admin' },
+  /* 129 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 22, column: 15, text: 'config.assisted and not revoking and not (renewsInheritedGrant() and granted)' },
+  /* 130 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 23, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 131 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 24, column: 7, text: 'reason := why', field: 'reason' },
+  /* 132 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 25, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 133 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 59, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 134 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 60, column: 8, text: 'committed >= term' },
+  /* 135 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 60, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 136 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 61, column: 5, text: 'term := max(term, votedTerm + 1, lastOwned + 1)', field: 'term' },
+  /* 137 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 62, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 138 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 63, column: 5, text: 'leader := None', field: 'leader' },
+  /* 139 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 64, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 140 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 65, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 141 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 66, column: 5, text: 'reason := why', field: 'reason' },
+  /* 142 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 75, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 143 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 76, column: 8, text: 'skipsContestedTerms()' },
+  /* 144 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 76, column: 32, text: 'committed := term', field: 'committed' },
+  /* 145 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 114, column: 5, text: 'votedTerm := term', field: 'spent' },
+  /* 146 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 115, column: 5, text: 'votedCandidate := Some(choice)', field: 'spentOn' },
+  /* 147 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 121, column: 8, text: 'newer' },
+  /* 148 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 122, column: 7, text: 'term := theirs', field: 'term' },
+  /* 149 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 123, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 150 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 125, column: 5, text: 'votedFor := if votesOncePerTerm() and theirs <= votedTerm then votedCandidate else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 151 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 126, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
+  /* 152 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'not armed(expires)' },
+  /* 153 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 128, column: 7, text: 'leader := None', field: 'leader' },
+  /* 154 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 134, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
+  /* 155 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 135, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
+  /* 156 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 136, column: 5, text: 'become Follower', field: 'phase' },
+  /* 157 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 138, column: 8, text: 'isSite()' },
+  /* 158 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 232, column: 8, text: 'votesOncePerTerm()' },
+  /* 159 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 233, column: 5, text: 'become Leader', field: 'phase' },
+  /* 160 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 235, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 161 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 236, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 162 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 237, column: 5, text: 'committed := term', field: 'committed' },
+  /* 163 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 238, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 164 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 239, column: 8, text: 'not safe' },
+  /* 165 */ { kind: 'assign', file, line: 330, column: 5, text: 'asked := Some(request)', field: 'asked' },
+  /* 166 */ { kind: 'assign', file, line: 331, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 167 */ { kind: 'assign', file, line: 332, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 168 */ { kind: 'assign', file, line: 333, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 169 */ { kind: 'when', file, line: 369, column: 10, text: 'asked is Some(request)', reason: 'no request is outstanding' },
+  /* 170 */ { kind: 'if', file, line: 370, column: 8, text: 'retry < config.retries' },
+  /* 171 */ { kind: 'assign', file, line: 371, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 172 */ { kind: 'assign', file, line: 375, column: 7, text: 'asked := None', field: 'asked' },
+  /* 173 */ { kind: 'if', file, line: 377, column: 10, text: 'request == OfHeartbeat' },
+  /* 174 */ { kind: 'if', file, line: 379, column: 17, text: 'request == OfRevoke and revoking' },
+  /* 175 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 60, column: 8, text: 'electorate == None' },
+  /* 176 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 60, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
+  /* 177 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 61, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
+  /* 178 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 64, column: 8, text: 'not mayOwn(self)' },
+  /* 179 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 64, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 180 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 65, column: 8, text: 'grantWaits and mayStand(Admin)' },
+  /* 181 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 66, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
+  /* 182 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 67, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
+  /* 183 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 68, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
+  /* 184 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 70, column: 15, text: 'asked == Some(OfHeartbeat)' },
+  /* 185 */ { kind: 'if', file, line: 232, column: 8, text: 'config.volatile or config.floating' },
+  /* 186 */ { kind: 'when', file, line: 233, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
+  /* 187 */ { kind: 'if', file, line: 234, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 188 */ { kind: 'assign', file, line: 234, column: 66, text: 'committed := term', field: 'committed' },
+  /* 189 */ { kind: 'if', file, line: 235, column: 8, text: 'tracksVacancy() and leader == Some(self)' },
+  /* 190 */ { kind: 'assign', file, line: 235, column: 51, text: 'vacant := true', field: 'vacant' },
+  /* 191 */ { kind: 'assign', file, line: 236, column: 5, text: 'promisedFor := max(promisedFor, config.expire + config.acquireAfter)', field: 'promisedFor' },
+  /* 192 */ { kind: 'if', file, line: 237, column: 8, text: 'isBlank()' },
+  /* 193 */ { kind: 'if', file, line: 238, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 194 */ { kind: 'assign', file, line: 238, column: 50, text: 'active := true', field: 'active' },
+  /* 195 */ { kind: 'assign', file, line: 239, column: 5, text: 'unverified := waitsForStop() and active and config.assisted', field: 'unverified' },
+  /* 196 */ { kind: 'if', file, line: 240, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 197 */ { kind: 'if', file, line: 241, column: 8, text: 'granted and not revokesOldGrant()' },
+  /* 198 */ { kind: 'if', file, line: 241, column: 68, text: 'active' },
+  /* 199 */ { kind: 'if', file, line: 243, column: 8, text: 'waitsAfterRevoke() and revoked' },
+  /* 200 */ { kind: 'if', file, line: 244, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 201 */ { kind: 'assign', file, line: 246, column: 7, text: 'become Follower', field: 'phase' },
+  /* 202 */ { kind: 'if', file, line: 247, column: 10, text: 'guardsPromisedTerm()' },
+  /* 203 */ { kind: 'assign', file, line: 247, column: 33, text: 'promisedTerm := max(term, lastOwned)', field: 'pledged' },
+  /* 204 */ { kind: 'assign', file, line: 269, column: 20, text: 'complete := true', field: 'complete' },
+  /* 205 */ { kind: 'when', file: 'spec/ticket/floating.mu', line: 9, column: 10, text: 'config.floating and not resumed', reason: 'the member has its own state' },
+  /* 206 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 10, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 207 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 11, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 208 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 12, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 209 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 13, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 210 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 14, column: 8, text: 'inUse or revoked' },
+  /* 211 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 14, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 212 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 15, column: 8, text: 'revoked' },
+  /* 213 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 16, column: 7, text: 'term := last', field: 'term' },
+  /* 214 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 17, column: 7, text: 'committed := last', field: 'committed' },
+  /* 215 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 20, column: 5, text: 'active := true', field: 'active' },
+  /* 216 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 21, column: 8, text: 'principal' },
+  /* 217 */ { kind: 'if', file: 'spec/ticket/floating.mu', line: 22, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 218 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 25, column: 7, text: 'granted := true', field: 'granted' },
+  /* 219 */ { kind: 'assign', file: 'spec/ticket/floating.mu', line: 26, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 220 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 10, column: 8, text: 'newOffer != offer and phase == Follower and armed(expires)' },
+  /* 221 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 14, column: 5, text: 'offer := newOffer', field: 'offer' },
+  /* 222 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 15, column: 5, text: 'value := bid', field: 'value' },
+  /* 223 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 16, column: 5, text: 'willing := isWilling', field: 'willing' },
+  /* 224 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 17, column: 5, text: 'principal := actsForSite', field: 'principal' },
+  /* 225 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 18, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 226 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 20, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 227 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 23, column: 8, text: 'phase == Leader and not willing' },
+  /* 228 */ { kind: 'when', file: 'spec/ticket/bidding.mu', line: 24, column: 10, text: 'newOffer is Some(_) and wouldTake(newOffer) and leader == None and not revoked', reason: 'this site has no reason to start an election' },
+  /* 229 */ { kind: 'assign', file: 'spec/ticket/bidding.mu', line: 26, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 230 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 27, column: 8, text: 'phase == Init and not armed(retryTimeout)' },
+  /* 231 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 28, column: 8, text: 'phase == Follower and not armed(retryTimeout) and not consulting' },
+  /* 232 */ { kind: 'if', file: 'spec/ticket/bidding.mu', line: 45, column: 8, text: 'leader == None and not armed(retryTimeout)' },
+  /* 233 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 19, column: 10, text: 'retry < config.retries', reason: 'the lease will expire at the members that missed the release' },
+  /* 234 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 20, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 235 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 31, column: 10, text: 'handsOverOnShutdown() and mayRelease()', reason: 'the ticket cannot be released to another site' },
+  /* 236 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 36, column: 10, text: 'promisee() == None or isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 237 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 37, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 238 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 40, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'the sender is not the owner' },
+  /* 239 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 41, column: 10, text: 'revoked or not guardsPromisedTerm() or unowned or theirs >= max(term, promisedTerm)', reason: 'the ticket was granted again after that revoke' },
+  /* 240 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 43, column: 8, text: 'not revoked' },
+  /* 241 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 45, column: 10, text: 'waitsAfterRevoke() and not drained' },
+  /* 242 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 46, column: 10, text: 'revoking' },
+  /* 243 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 48, column: 8, text: 'ordersByLastOwned()' },
+  /* 244 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 50, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 245 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 70, column: 5, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 246 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 72, column: 15, text: 'isSilent()' },
+  /* 247 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 73, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 248 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 74, column: 18, text: 'not isSite()' },
+  /* 249 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 75, column: 25, text: 'owner != self' },
+  /* 250 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 78, column: 12, text: 'revoking' },
+  /* 251 */ { kind: 'where', file: 'spec/ticket/handover.mu', line: 92, column: 25, text: 'owner != self' },
+  /* 252 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 93, column: 15, text: 'mayRelease()' },
+  /* 253 */ { kind: 'when', file: 'spec/ticket/handover.mu', line: 111, column: 10, text: 'isSite() and not isSilent()', reason: 'this member cannot own the ticket' },
+  /* 254 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 8, text: 'ours and command == ToRevoke' },
+  /* 255 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 113, column: 58, text: 'ours and mayRelease()' },
+  /* 256 */ { kind: 'assign', file: 'spec/ticket/handover.mu', line: 125, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 257 */ { kind: 'if', file: 'spec/ticket/handover.mu', line: 126, column: 8, text: 'handsOverOnShutdown() and not config.floating and leader == Some(self)' },
+  /* 258 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 29, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 259 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 31, column: 21, text: 'active := false', field: 'active' },
+  /* 260 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 36, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 261 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 36, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 262 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 41, column: 5, text: 'active := false', field: 'active' },
+  /* 263 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 46, column: 8, text: 'phase != Leader' },
+  /* 264 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 51, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 265 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 52, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 266 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 53, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 267 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 54, column: 7, text: 'committed := term', field: 'committed' },
+  /* 268 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 55, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 269 */ { kind: 'when', file: 'spec/ticket/site-grant.mu', line: 58, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces the grant' },
+  /* 270 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 59, column: 5, text: 'active := true', field: 'active' },
+  /* 271 */ { kind: 'if', file: 'spec/ticket/site-grant.mu', line: 60, column: 8, text: 'revokesOldGrant() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 272 */ { kind: 'assign', file: 'spec/ticket/site-grant.mu', line: 63, column: 7, text: 'granted := true', field: 'granted' },
+  /* 273 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 7, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 274 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 17, column: 8, text: 'pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites()' },
+  /* 275 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 31, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 276 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 33, column: 8, text: 'learnsMissedGrants() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 277 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 39, column: 8, text: 'tracksVacancy() and (isVacant or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 278 */ { kind: 'assign', file: 'spec/ticket/status-exchange.mu', line: 40, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 279 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 44, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'the peer knows of no current owner' },
+  /* 280 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 45, column: 10, text: 'not armed(expires)', reason: 'this member already knows of a lease' },
+  /* 281 */ { kind: 'where', file: 'spec/ticket/status-exchange.mu', line: 48, column: 23, text: 'one == self' },
+  /* 282 */ { kind: 'if', file: 'spec/ticket/status-exchange.mu', line: 51, column: 12, text: 'electorate is Some(_)' },
+  /* 283 */ { kind: 'when', file: 'spec/ticket/status-exchange.mu', line: 67, column: 10, text: 'isIdle() and not isSilent()', reason: 'the ticket is known to be in use, or this member does not act for its site' },
+  /* 284 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 34, column: 8, text: 'promiseCoversStop() or config.acquireAfter == 0s' },
+  /* 285 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 40, column: 8, text: 'withholdsVoteWhileActive() and active' },
+  /* 286 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 76, column: 8, text: 'config.assisted' },
+  /* 287 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 84, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 288 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 87, column: 10, text: 'asked == Some(request) and (theirs == term or ordersByLastOwned() and request == OfRevoke and theirs >= lastOwned)', reason: 'no such acknowledgement is awaited' },
+  /* 289 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 90, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'the acknowledgement is for another heartbeat' },
+  /* 290 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 92, column: 10, text: 'request != OfHeartbeat or mayOwn(self)', reason: 'this site is being retired' },
+  /* 291 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 93, column: 10, text: 'request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 292 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 95, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 293 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 96, column: 8, text: 'blank and discountsBlankMembers() and not confirmed' },
+  /* 294 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 96, column: 62, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 295 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 97, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 296 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 98, column: 8, text: 'sites() subset acked' },
+  /* 297 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 99, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 298 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 100, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked', field: 'unanswered' },
+  /* 299 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 101, column: 10, text: 'not isSoleOwner()' },
+  /* 300 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 102, column: 12, text: 'armed(commit)' },
+  /* 301 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 103, column: 17, text: 'wereBoundTogether()' },
+  /* 302 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 106, column: 9, text: 'ackedBefore := ackedBefore + acked', field: 'ackedBefore' },
+  /* 303 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 109, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 304 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 111, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 305 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 114, column: 8, text: 'members() subset acked' },
+  /* 306 */ { kind: 'assign', file: 'spec/ticket/lease.mu', line: 115, column: 7, text: 'asked := None', field: 'asked' },
+  /* 307 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 182, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 308 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 183, column: 10, text: 'mayOwn(peer) and countsSameVotes(peer, incarnation)', reason: 'the sender may count another majority' },
+  /* 309 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 185, column: 8, text: 'isOver(theirs)' },
+  /* 310 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 186, column: 10, text: 'catchesUpOnTerm()' },
+  /* 311 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 187, column: 15, text: 'phase == Leader or honoursRunningLease() and other and armed(expires)' },
+  /* 312 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 189, column: 15, text: 'other and theirs < term' },
+  /* 313 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 208, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 314 */ { kind: 'when', file: 'spec/ticket/lease.mu', line: 209, column: 10, text: 'not isOver(theirs)', reason: 'the term of the update is over' },
+  /* 315 */ { kind: 'if', file: 'spec/ticket/lease.mu', line: 210, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 316 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 39, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 317 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 40, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 318 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 43, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 319 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 45, column: 12, text: 'reason == Admin' },
+  /* 320 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 47, column: 11, text: 'forced := false', field: 'forced' },
+  /* 321 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 49, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 322 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 51, column: 12, text: 'disownsWhenIneligible() and phase == Init and leader == Some(self)' },
+  /* 323 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 51, column: 81, text: 'leader := None', field: 'leader' },
+  /* 324 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 52, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 325 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 80, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 326 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 81, column: 10, text: 'mayOwn(peer)', reason: 'the sender is not a site of the registry' },
+  /* 327 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 85, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 328 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 90, column: 8, text: 'revoked and outdated' },
+  /* 329 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 97, column: 15, text: 'owned and not givenAway' },
+  /* 330 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 99, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
+  /* 331 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 101, column: 15, text: 'not armed(hold)' },
+  /* 332 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
+  /* 333 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 143, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 334 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 146, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 335 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 147, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 336 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 148, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 337 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 149, column: 7, text: 'committed := term', field: 'committed' },
+  /* 338 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 150, column: 7, text: 'become Follower', field: 'phase' },
+  /* 339 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 152, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 340 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 163, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 341 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 164, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
+  /* 342 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 176, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
+  /* 343 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 179, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 344 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 182, column: 23, text: 'one == self' },
+  /* 345 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 183, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 346 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 188, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 347 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 191, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 348 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 194, column: 18, text: 'result == YouOutdated' },
+  /* 349 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 195, column: 9, text: 'become Init', field: 'phase' },
+  /* 350 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 197, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 351 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 199, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 352 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 201, column: 12, text: 'granted' },
+  /* 353 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 205, column: 9, text: 'become Follower', field: 'phase' },
+  /* 354 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 206, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 355 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 216, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 356 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 218, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 357 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 220, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 358 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 246, column: 8, text: 'not isSite()' },
+  /* 359 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 248, column: 15, text: 'isSilent()' },
+  /* 360 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 250, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 361 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 252, column: 15, text: 'not mayOwn(self)' },
+  /* 362 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 256, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
+  /* 363 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 257, column: 10, text: 'immediate' },
+  /* 364 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 263, column: 10, text: 'phase != Candidate' },
+  /* 365 */ { kind: 'if', file, line: 315, column: 8, text: '2 * mine() > size(members())' },
+  /* 366 */ { kind: 'if', file, line: 319, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
+  /* 367 */ { kind: 'assign', file, line: 320, column: 9, text: 'committed := term', field: 'committed' },
+  /* 368 */ { kind: 'assign', file, line: 322, column: 7, text: 'become Follower', field: 'phase' },
+  /* 369 */ { kind: 'assign', file, line: 323, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 370 */ { kind: 'if', file, line: 353, column: 8, text: 'leader == Some(self)' },
+  /* 371 */ { kind: 'if', file, line: 355, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 372 */ { kind: 'if', file, line: 358, column: 15, text: 'config.floating and committed < 0' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -2864,6 +3316,7 @@ const rules: Rules<TicketConfig, TicketState> = {
     { name: 'revoking', shape: { kind: 'bool' }, durable: true },
     { name: 'vacant', shape: { kind: 'bool' }, durable: true },
     { name: 'complete', shape: { kind: 'bool' }, durable: true },
+    { name: 'promisedFor', shape: { kind: 'duration' }, durable: true },
     { name: 'committed', shape: { kind: 'int' }, durable: false },
     { name: 'votedFor', shape: { kind: 'option', of: { kind: 'node' } }, durable: false },
     { name: 'reason', shape: ReasonShape, durable: false },
@@ -2896,6 +3349,7 @@ const rules: Rules<TicketConfig, TicketState> = {
       phases: ['Candidate'],
     },
     { name: 'confirmed', shape: { kind: 'bool' }, durable: false, phases: ['Leader'] },
+    { name: 'ackedBefore', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Leader'] },
     {
       name: 'takers',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } },
@@ -2909,15 +3363,20 @@ const rules: Rules<TicketConfig, TicketState> = {
       phases: ['Leader'],
     },
     { name: 'unanswered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Leader'] },
+    { name: 'electorate', shape: { kind: 'option', of: ElectorateShape }, durable: false },
+    { name: 'grantWaits', shape: { kind: 'bool' }, durable: false },
+    { name: 'leaseVersion', shape: { kind: 'int' }, durable: false, phases: ['Leader'] },
   ],
   fresh,
   react,
   draft: (before, write) => produce<TicketState, Open<TicketState>>(before, write),
 }
 
-/** spec/ticket/ticket.mu:58 */
+/** spec/ticket/ticket.mu:60 */
 export const Ticket: Machine<TicketConfig, TicketState, {
-  hears: Resume
+  hears: ElectorateChanged
+    | CheckLease
+    | Resume
     | Standing
     | SiteUnavailable
     | RevokeTicket
@@ -2927,7 +3386,8 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     | GrantFound
     | Consulted
     | GrantTicket,
-  emits: Delegate
+  emits: LeaseChecked
+    | Delegate
     | Answered
     | DrainTicket
     | HandedOver
@@ -2937,7 +3397,8 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     | Consult
     | Elected
     | Declined
-    | Renewing,
+    | Renewing
+    | MembersUnsettled,
   messages: Revoke
     | Forward
     | AskStatus
@@ -2953,7 +3414,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket/ticket',
-  hash: '347d70e45d83d25da36f925a5b16da4bdf1780642f0334ce14b9ae9073afb6d9',
+  hash: '155714af52344d18db099d8b6d050affa160c48461eaf1a2a63b6f33138a74aa',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,
@@ -2988,6 +3449,8 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     RejectedShape,
   ],
   hears: [
+    ElectorateChangedShape,
+    CheckLeaseShape,
     ResumeShape,
     StandingShape,
     SiteUnavailableShape,
@@ -3012,6 +3475,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     MyIndexShape,
   ],
   emits: [
+    LeaseCheckedShape,
     DelegateShape,
     AnsweredShape,
     DrainTicketShape,
@@ -3023,8 +3487,9 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     ElectedShape,
     DeclinedShape,
     RenewingShape,
+    MembersUnsettledShape,
   ],
-  sites,
+  sites: sitesOfTicket,
   rules,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

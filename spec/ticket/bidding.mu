@@ -33,7 +33,7 @@ part of Ticket {
   /// Records the offer of a site, and releases the ticket for a fail-back. The site must ask in two heartbeat rounds, so that a
   /// brief contact does not move it.
   routine recordOffer(peerOffer: Offer?, peer: Node) {
-    when config.assisted and peer in config.sites else "bids are off, or the peer is not a site"
+    when config.assisted and peer in sites() and mayOwn(peer) else "bids are off, or the peer is not a site"
     takers := if wouldTake(peerOffer) then takers + { peer: round } else takers - { peer }
     claims := if reclaims(peerOffer, value) then { peer: round } + claims else claims - { peer }
     when get(claims, peer) ?? round != round and not armed(damping) and not releasing else "no fail-back is due"

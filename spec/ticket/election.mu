@@ -2,6 +2,7 @@
 /// bid. The winner does not have the grant yet: it must first obtain a lease (`ticket/lease`).
 
 use ticket/bids: outbids
+use ticket/members/signals: MembersUnsettled
 use ticket/messages: Reason, Refusal, RequestVote, VoteFor, Rejected, GrantTicket, Answered, Declined, Elected,
   CheckEligibility, EligibilityChecked
 
@@ -14,7 +15,11 @@ part of Ticket {
   routine elect(why: Reason) {
     when not retired and not isSilent() and isSite() else "this member cannot own the ticket"
     when why == Admin or revoking or not armed(abstain) else "the other sites go first"
-    if config.assisted and not revoking and not (renewsInheritedGrant() and granted) {
+    grantWaits := (grantWaits or why == Admin) and not mayStand(why)
+    if not mayStand(why) {
+      if why == Admin { emit Answered(result: Pending) }
+      arm retryTimeout
+    } else if config.assisted and not revoking and not (renewsInheritedGrant() and granted) {
       when why == Admin or not consulting else "it has asked"
       reason := why
       consulting := true
@@ -73,6 +78,7 @@ part of Ticket {
 
   on RequestVote(term: theirs, reason: why, lastOwned: theirOwned) from peer {
     when not isSilent() else "another partition may act for this site"
+    when mayOwn(peer) else "the sender is not a site of the registry"
     let owned = armed(expires) and leader != Some(peer)
     // This member may have missed the release, and still be timing the lease of the former owner.
     let givenAway = why == StepDown and leader != Some(self) and not honoursRunningLease()
@@ -90,15 +96,18 @@ part of Ticket {
       ) to peer
     } else if owned and not givenAway {
       reject(TermStillValid, peer)
-    } else if theirs < term or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm {
+    } else if theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm {
       reject(TermOutdated, peer)
     } else if not armed(hold) {
       vote(peer, theirs)
     }
   }
 
+  /// A floating member's `term` begins at 0, whatever its predecessor knew.
+  fn knownTerm(): int = if keepsTermsInOrder() then max(term, lastOwned) else term
+
   routine reject(why: Refusal, peer: Node) {
-    send Rejected(result: why, leader: leader, term: term, validFor: left(expires)) to peer
+    send Rejected(result: why, leader: leader, term: knownTerm(), validFor: left(expires)) to peer
   }
 
   routine recordVote(choice: Node) {
@@ -126,13 +135,13 @@ part of Ticket {
     when not armed(expires) else "the owner is reacquiring the ticket"
     become Follower
     cancel delay
-    if self in config.sites { arm retryTimeout }
+    if isSite() { arm retryTimeout }
   }
 
   on VoteFor(leader: choice, term: theirs, offer: rival) from peer in Candidate {
     when choice is Some(_) and theirs == term else "the vote is not for this election"
     votes := { peer: choice ?? peer } + votes
-    let open = reason != Admin and not granted and not revoking and not isStopping()
+    let open = reason != Admin and not granted and not revoking and not isStopping() and mayOwn(peer)
     // The higher bidder may fail to reach a majority, so this site defers at most `retries` + 1 times.
     if open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries {
       deferred := deferred + 1
@@ -147,10 +156,11 @@ part of Ticket {
 
   /// The members whose votes a candidate awaits until the election timeout, even if it has a majority.
   fn awaited(): set<Node> =
-    if not electsEarly() then members() else if granted then {} else config.sites - { former ?? self }
+    if not electsEarly() then members() else if granted then {} else sites() - { former ?? self }
 
   /// A vote for no site announces that the owner has released the ticket.
-  on VoteFor(leader: choice, term: theirs) from peer in Follower {
+  on VoteFor(leader: choice, term: theirs, incarnation) from peer in Follower {
+    when isLatest(peer, incarnation) else "a successor of the sender may have the lease"
     when choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm
       else "the election is over"
     loseOwner(StepDown)
@@ -159,7 +169,7 @@ part of Ticket {
   ignore VoteFor in Init, Leader because "the election is over"
 
   /// The number of votes for this site.
-  fn mine(): int = size({ n for n, choice in votes where choice == self })
+  fn mine(): int = size({ n for n, choice in votes where choice == self } & members())
 
   on Rejected(result, leader: owner, term: theirs, validFor) from peer in Candidate {
     match owner {
@@ -215,7 +225,7 @@ part of Ticket {
 
   routine win() {
     // If all sites have answered, none of them owns the ticket.
-    let safe = not armed(commit) or config.sites subset keys(votes)
+    let safe = not armed(commit) or sites() subset keys(votes)
     let waits = left(commit)
     let vouched = forced
     emit Elected(term, voters: { n for n, choice in votes where choice == self })
@@ -239,6 +249,8 @@ part of Ticket {
       emit Declined(obstacle: NoQuorum)
     } else if leader is Some(_) or revoking {
       emit Answered(result: Overgrant)
+    } else if not mayOwn(self) {
+      emit MembersUnsettled
     } else {
       emit Answered(result: More)
       forced := immediate and discountsBlankMembers()

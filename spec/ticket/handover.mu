@@ -23,7 +23,7 @@ part of Ticket {
 
   routine announceRelease() {
     when released is Some(last) else "the ticket has an owner again"
-    send VoteFor(leader: None, term: last) to others()
+    send VoteFor(leader: None, term: last, incarnation: ownIncarnation()) to others()
     if not leaving { arm announce }
   }
 
@@ -32,7 +32,8 @@ part of Ticket {
     release()
   }
 
-  on Revoke(term: theirs, drained) from peer in Init, Follower {
+  on Revoke(term: theirs, drained, incarnation) from peer in Init, Follower {
+    when promisee() == None or isLatest(peer, incarnation) else "a successor of the sender may have the lease"
     when not isSilent() else "another partition may act for this site"
     // A member that knows of no owner, and of no later grant, accepts a revoke from any site.
     let unowned = ordersByLastOwned() and leader == None and theirs >= lastOwned
@@ -66,10 +67,11 @@ part of Ticket {
   /// A `vacant` ticket has lost its owner but is due for an election, so it still has to be revoked. A floating member, which runs as a
   /// resource of its site's cluster, is silent before `Resume` and while its partition may not act for the site.
   on RevokeTicket {
+    grantWaits := false
     match leader {
       _ where isSilent() => emit Declined(obstacle: NoQuorum)
       None where not vacant and not revoking and not granted => emit Answered(result: Idle)
-      None where not isSite() => emit Delegate(command: ToRevoke, owners: config.sites, term: term)
+      None where not isSite() => emit Delegate(command: ToRevoke, owners: sites(), term: term)
       Some(owner) where owner != self => forwardToOwner(ToRevoke, owner)
       _ => {
         revoke()

@@ -4,20 +4,25 @@
 use ticket/messages: Reason, Request, Heartbeat, Update, Ack, Answered, Renewing
 
 part of Ticket {
+  /// The site to which this member has promised a lease that is still running.
+  fn promisee(): Node? = if phase == Follower and armed(expires) then leader else None
+  /// Whether acknowledgements of the current heartbeat can still give this site a lease.
+  fn awaitsLease(): bool = phase == Leader and asked == Some(OfHeartbeat) and armed(pendingLease)
+
   /// Accepts `owner` and its lease, as reported by `source`. In a registry the lease is never shortened, and includes the time that the
   /// owner needs to stop. The report of another follower already includes that time: if it were added again, two followers would
   /// prolong a dead owner's lease for ever.
   routine follow(owner: Node, theirs: int, validFor: duration, source: Node) {
-    let margin = if source == owner then config.acquireAfter else 0s
-    let promised = if promiseCoversStop() then max(left(expires), validFor + margin) else validFor
+    let margin = if source == owner then stopTimeOf(owner) else 0s
+    let promised = if promiseCoversStop() then max(left(expires), plausible(validFor, source) + margin) else validFor
     let latest = if leader == Some(owner) then max(promisedTerm, theirs) else theirs
     become Follower
     resetForOwner(Some(owner))
     if guardsPromisedTerm() { promisedTerm := latest }
     if source == owner { cancel damping }
     revoked := false
-    term := theirs
     lastOwned := max(lastOwned, theirs)
+    term := if keepsTermsInOrder() then lastOwned else theirs
     arm expires for promised
     if granted { writeGrant(false) }
     committed := min(committed, theirs)
@@ -54,7 +59,7 @@ part of Ticket {
     reason := why
     if electsEarly() and last != Some(self) { former := last }
     // The delay separates rival candidates. With two sites, the remaining site has no rival.
-    if former is Some(_) and size(config.sites) == 2 { elect(why) } else { arm delay }
+    if former is Some(_) and size(sites()) == 2 { elect(why) } else { arm delay }
   }
 
   routine sendHeartbeat() {
@@ -84,21 +89,29 @@ part of Ticket {
       else "no such acknowledgement is awaited"
     when request != OfHeartbeat or owner == Some(self) and theirRound == round
       else "the acknowledgement is for another heartbeat"
+    when request != OfHeartbeat or mayOwn(self) else "this site is being retired"
     when request != OfHeartbeat or not timesLeaseFromHeartbeat() or left(pendingLease) > 0s and left(expires) > 0s
       else "the lease is over"
     acked := acked + { peer }
     if blank and discountsBlankMembers() and not confirmed { blanks := blanks + { peer } }
     unanswered := unanswered - { peer }
-    if config.sites subset acked { cancel commit }
+    if sites() subset acked { cancel commit }
     if request == OfHeartbeat and isMajority(acked) {
-      unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked
-      if isSoleOwner() { confirm() } else if armed(commit) { emit Answered(result: Pending) }
+      unanswered := if isSoleOwner() and not armed(commit) then {} else sites() - acked
+      if not isSoleOwner() {
+        if armed(commit) { emit Answered(result: Pending) }
+      } else if wereBoundTogether() {
+        confirm()
+      } else {
+        ackedBefore := ackedBefore + acked
+        sendHeartbeat()
+      }
     } else if request == OfUpdate and not granted {
       commitTicket()
     } else if request == OfRevoke and isMajority(acked) {
       endRevoke(Success)
     }
-    if acked == members() {
+    if members() subset acked {
       asked := None
       cancel retryTimeout
     }
@@ -108,7 +121,12 @@ part of Ticket {
 
   /// Whether no other site can hold a lease. A blank member, which started without stored state, may have promised one to a site that
   /// does not answer, so it does not count towards the majority of a new owner.
-  fn isSoleOwner(): bool = confirmed or forced or isMajority(acked - blanks) or config.sites subset acked
+  fn isSoleOwner(): bool = confirmed or forced or isMajority(acked - blanks) or sites() subset acked
+
+  /// Whether a majority was bound to this site at one moment. Between the answers of two members, the first may have lost its state and
+  /// renewed the lease of another owner. A first lease that needs several answers therefore needs each of them twice.
+  fn wereBoundTogether(): bool =
+    confirmed or not discountsBlankMembers() or size(members()) <= 3 or isMajority(acked & ackedBefore)
 
   /// Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
   routine markComplete() {
@@ -121,6 +139,8 @@ part of Ticket {
     arm expires for if timesLeaseFromHeartbeat() then left(pendingLease) else config.expire
     cancel pendingLease
     confirmed := true
+    promisedFor := config.expire + config.acquireAfter
+    recordLeaseVersion()
     forced := false
     markComplete()
     arm renew
@@ -158,8 +178,9 @@ part of Ticket {
 
   ignore pendingLease in Init, Follower, Candidate, Leader because "the lease ends by itself"
 
-  on Heartbeat(term: theirs, validFor, round: theirRound) from peer {
+  on Heartbeat(term: theirs, validFor, round: theirRound, incarnation) from peer {
     when not isSilent() else "another partition may act for this site"
+    when mayOwn(peer) and countsSameVotes(peer, incarnation) else "the sender may count another majority"
     let other = leader is Some(_) and leader != Some(peer)
     if isOver(theirs) {
       if catchesUpOnTerm() { reject(TermOutdated, peer) }
@@ -168,9 +189,19 @@ part of Ticket {
     } else if other and theirs < term {
       reject(TermOutdated, peer)
     } else {
-      follow(peer, theirs, validFor, peer)
+      promise(peer, theirs, leaseOf(peer, validFor))
       acknowledge(OfHeartbeat, theirRound, peer)
     }
+  }
+
+  /// Follows the owner for a whole lease, and stores the length of that promise.
+  routine promise(owner: Node, theirs: int, lease: duration) {
+    if promiseCoversStop() {
+      let length = max(lease, config.expire) + stopTimeOf(owner)
+      let coversEarlier = left(expires) <= length and not armed(hold) and not isBlank()
+      if length > promisedFor or coversEarlier { promisedFor := length }
+    }
+    follow(owner, theirs, lease, owner)
   }
 
   on Update(term: theirs, validFor) from peer {
@@ -179,16 +210,20 @@ part of Ticket {
     if leader is Some(_) and leader != Some(peer) {
       reject(TermStillValid, peer)
     } else {
-      follow(
-        peer,
-        theirs,
-        if isBlank() then max(config.expire, left(restartWait) - config.acquireAfter) else validFor,
-        peer
-      )
-      markComplete()
+      follow(peer, theirs, validFor, peer)
+      recallPromise()
       writeGrant(false)
       acknowledge(OfUpdate, 0, peer)
     }
+  }
+
+  /// A blank member can have forgotten only a promise to the site that has had a lease since this member started, so it renews that
+  /// promise. An update alone does not show such a lease: it may have been sent before the ticket moved.
+  routine recallPromise() {
+    when promisee() is Some(owner) and isBlank() else "this member has forgotten nothing, or knows of no owner"
+    when termOwnedSinceStart(owner) is Some(owned) and not isOver(owned) else "the owner's lease may be an earlier one"
+    promise(owner, owned, max(leaseOf(owner, config.expire), left(restartWait) - stopTimeOf(owner)))
+    markComplete()
   }
 
   routine acknowledge(request: Request, number: int, peer: Node) {

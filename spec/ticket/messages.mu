@@ -1,4 +1,7 @@
 /// The messages that ticket members exchange, and the signals between the machines of one member and its host.
+///
+/// The field `incarnation` identifies the sender's process (`ticket/members/sessions`). It is 0 in booth's protocol, and before
+/// release 0.6.0.
 
 use ticket/bids: Offer
 
@@ -32,17 +35,24 @@ message AskStatus
 /// The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
 /// lost its owner, and is not revoked. `lastOwned` is the latest term known to have had an owner; it is sent only for a vacant ticket,
 /// by a member with the setting `inquires`.
-message MyIndex(leader: Node?, term: int, validFor: duration, vacant: bool = false, lastOwned: int? = None)
+message MyIndex(
+  leader: Node?,
+  term: int,
+  validFor: duration,
+  vacant: bool = false,
+  lastOwned: int? = None,
+  incarnation: int = 0
+)
 /// `lastOwned` is the latest term known to have had an owner. Only members of a registry send it.
 message RequestVote(term: int, reason: Reason, lastOwned: int? = None)
 /// A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
-message VoteFor(leader: Node?, term: int, offer: Offer? = None)
+message VoteFor(leader: Node?, term: int, offer: Offer? = None, incarnation: int = 0)
 /// The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
-message Heartbeat(term: int, validFor: duration, round: int)
+message Heartbeat(term: int, validFor: duration, round: int, incarnation: int = 0)
 /// The owner announces the lease that a majority has acknowledged.
 message Update(term: int, validFor: duration)
 /// `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
-message Revoke(term: int, drained: bool)
+message Revoke(term: int, drained: bool, incarnation: int = 0)
 /// `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
 message Ack(request: Request, leader: Node?, term: int, round: int, blank: bool, offer: Offer? = None)
 message Rejected(result: Refusal, leader: Node?, term: int, validFor: duration)

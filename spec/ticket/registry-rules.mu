@@ -27,6 +27,10 @@ part of Ticket {
   /// earlier term cannot end it.
   fn guardsPromisedTerm(): bool = strict()
 
+  /// No message takes a member back to a term before the latest that had an owner. A restart therefore finds the term of its promise,
+  /// and a site never owns the ticket again in a term that it has ended.
+  fn keepsTermsInOrder(): bool = strict()
+
   /// A member that starts without stored state is blank: it may have forgotten a promise. Its acknowledgement does not count towards
   /// the majority of a new owner, unless all sites answer or an operator grants with `--immediate`.
   fn discountsBlankMembers(): bool = strict()

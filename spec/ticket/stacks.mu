@@ -5,7 +5,8 @@ use ticket/candidacy: Candidacy
 use ticket/cib-writer: TicketWriter
 use ticket/forwarder: Forwarder
 use ticket/manual: ManualTicket
+use ticket/members/registry-members: RegistryMembers
 use ticket/site-status: SiteSurvey
 
-stack TicketMember = Ticket, Candidacy, Forwarder, TicketWriter, SiteSurvey
-stack ManualMember = ManualTicket, Candidacy, Forwarder, TicketWriter, SiteSurvey
+stack TicketMember = Ticket, Candidacy, Forwarder, TicketWriter, SiteSurvey, RegistryMembers
+stack ManualMember = ManualTicket, Candidacy, Forwarder, TicketWriter, SiteSurvey, RegistryMembers

@@ -10,10 +10,11 @@ part of Ticket {
       term: term,
       validFor: left(expires),
       vacant: vacant and leader == None and committed >= 0,
-      lastOwned: if config.inquires and vacant and leader == None and lastOwned >= 0 then Some(lastOwned) else None
+      lastOwned: if config.inquires and vacant and leader == None and lastOwned >= 0 then Some(lastOwned) else None,
+      incarnation: ownIncarnation()
     ) to peer
     // The site's acknowledgement will carry its offer, long before the next renewal.
-    if pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites {
+    if pollsOffers() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in sites() {
       sendHeartbeat()
     }
   }
@@ -45,7 +46,10 @@ part of Ticket {
     match owner {
       None => ignore "the ticket has no owner"
       Some(one) where one == self => ignore "the lease is that of an earlier incarnation of this member"
-      Some(one) => follow(one, theirs, min(config.expire, validFor), peer)
+      Some(one) => {
+        follow(one, theirs, min(config.expire, validFor), peer)
+        if electorate is Some(_) { recallPromise() }
+      }
     }
   }
 

@@ -25,6 +25,7 @@
 ///
 /// - At most one site has the grant: `oneOwner`, in `TicketRegistry` and `TicketRegistryDrift`. `TicketLostUpdate` shows booth's
 ///   violation.
+/// - A majority stays bound to the owner, however late a message is: `majorityIsBound`, in the models derived from `LeaseClauses`.
 /// - The service runs at one site at most: `once`, in `SitesKill` and its derived models. `registry-assumptions` drops each assumption.
 /// - A term has one winner, and a revoked ticket stays revoked: `oneWinnerPerTerm` and `staysRevoked`, in `RegistryElects` and its
 ///   derived models.
@@ -40,6 +41,7 @@
 /// - `ticket/site-grant`: the grant in the site's CIB, and the stop of its resources.
 /// - `ticket/status-exchange`: how a member learns the current owner.
 /// - `ticket/bidding`: offers and fail-back.
+/// - `ticket/electorate`: whose votes count, as the machine `RegistryMembers` has agreed with the other members.
 /// - `ticket/floating`: a member that runs as a resource of its site's cluster.
 
 use ticket/bids: Offer
@@ -114,6 +116,8 @@ machine Ticket {
     vacant: bool = false
     /// For `Registry`: the stored state covers every lease that this member has promised. A first start looks like a lost state folder.
     complete: bool = false
+    /// For `Registry`: the longest promise that may be running. A restart assumes it, even if booth.conf now has shorter times.
+    promisedFor: duration = config.expire + config.acquireAfter
   }
   state {
     /// The latest term that had an owner, or may have had one. The next election uses a later term.
@@ -164,6 +168,8 @@ machine Ticket {
   state in Leader {
     /// A majority acknowledged a heartbeat.
     confirmed: bool = false
+    /// The members that acknowledged an earlier heartbeat, before the first lease.
+    ackedBefore: set<Node> = {}
     /// The sites that would take the ticket, each with the round of its latest offer.
     takers: map<Node, int> = {}
     /// The sites that ask for a fail-back, each with the round in which it began to ask.
@@ -205,14 +211,16 @@ machine Ticket {
 
   include ticket/registry-rules
 
-  fn members(): set<Node> = config.sites + config.arbitrators
-  fn others(): set<Node> = config.sites + config.arbitrators - { self }
-  fn isMajority(voters: set<Node>): bool = 2 * size(voters) > size(members())
+  include ticket/electorate
+
+  fn others(): set<Node> = members() - { self }
+  fn isMajority(voters: set<Node>): bool = 2 * size(voters & members()) > size(members())
   /// Whether this member may have forgotten a lease that it promised.
   fn isBlank(): bool = discountsBlankMembers() and not complete
   fn isSite(): bool = self in config.sites
   /// Whether the ownership of this term is known to have ended.
-  fn isOver(theirs: int): bool = if revoked then theirs <= lastOwned else theirs < committed
+  fn isOver(theirs: int): bool =
+    if revoked then theirs <= lastOwned else theirs < committed or keepsTermsInOrder() and theirs < lastOwned
   /// A silent member does not vote, acknowledge or stand for election.
   fn isSilent(): bool = config.floating and not (resumed and principal)
   /// Whether site `a` wins a tie against site `b`.
@@ -225,18 +233,19 @@ machine Ticket {
     when not config.floating else "a floating member waits for the state in its cluster"
     if leader is Some(_) or revoked or vacant and not isSite() { committed := term }
     if tracksVacancy() and leader == Some(self) { vacant := true }
-    if isBlank() { arm restartWait }
+    promisedFor := max(promisedFor, config.expire + config.acquireAfter)
+    if isBlank() { arm restartWait for promisedFor }
     if granted or isBlank() and config.reports { active := true }
     unverified := waitsForStop() and active and config.assisted
-    if withholdsVoteWhileActive() and active { arm hold }
+    if withholdsVoteWhileActive() and active { arm hold for promisedFor }
     if granted and not revokesOldGrant() { arm inherited } else if active { writeGrant(false) }
     // The time of the revoke is not stored.
     if waitsAfterRevoke() and revoked { arm stopping }
     if leader is Some(_) and leader != Some(self) {
       // The remainder of the owner's lease is not stored, so a full lease is assumed.
       become Follower
-      if guardsPromisedTerm() { promisedTerm := term }
-      arm expires for if promiseCoversStop() then config.expire + config.acquireAfter else config.expire
+      if guardsPromisedTerm() { promisedTerm := max(term, lastOwned) }
+      arm expires for if promiseCoversStop() then promisedFor else config.expire
     } else {
       arm retryTimeout
       inquireLater()
@@ -254,6 +263,7 @@ machine Ticket {
     revoking := false
     vacant := false
     complete := false
+    promisedFor := config.expire + config.acquireAfter
   }
 
   on restartWait { complete := true }
@@ -282,6 +292,7 @@ machine Ticket {
     retry := 0
     releasing := false
     consulting := false
+    grantWaits := false
     former := None
     deferred := 0
     released := None
@@ -327,12 +338,13 @@ machine Ticket {
     match request {
       OfHeartbeat => {
         let valid = if promisesFullLease() then config.expire else left(expires)
-        send Heartbeat(term, validFor: valid, round: round) to recipients
+        send Heartbeat(term, validFor: valid, round: round, incarnation: ownIncarnation()) to recipients
       }
       OfUpdate => send Update(term, validFor: left(expires)) to recipients
       OfRevoke => send Revoke(
         term: if ordersByLastOwned() then lastOwned else term,
-        drained: waitsForStop()
+        drained: waitsForStop(),
+        incarnation: ownIncarnation()
       ) to recipients
     }
   }

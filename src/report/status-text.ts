@@ -2,6 +2,7 @@ import type { Status } from '../runtime/control/event-log.ts'
 import type { ViewStatus } from '../runtime/groups/view-status.ts'
 import type { LinkStatus } from '../runtime/ring/udp.ts'
 import type { MemberStatus } from '../runtime/tickets/member.ts'
+import { listText } from '../runtime/tickets/members/status.ts'
 import type { TicketStatus } from '../runtime/tickets/ticket.ts'
 import { type TracesStatus, verdictText } from '../trace/rechecks.ts'
 
@@ -23,18 +24,32 @@ function traceRows({ recordings, gap }: TracesStatus): (readonly [string, string
   ]
 }
 
+function ticketMemberRows({ ticket, members }: TicketStatus): (readonly [string, string])[] {
+  if (!members) return []
+  const lines = [
+    `${listText(members)} (${members.agreed ? 'agreed' : 'from booth.conf'})`,
+    ...(members.pending === null ? [] : [`those of booth.conf are NOT IN FORCE yet: ${members.pending}`]),
+    ...members.differences.map(one => `WARNING: ${one.text}`),
+    ...members.unchecked.map(one => `${one} runs boothd or an earlier release, so its settings are not compared`),
+  ]
+  return lines.map(line => [`members of ${ticket}`, line])
+}
+
 function memberRows({
   address,
   uptime,
   tickets,
   tls = [],
   replication = [],
+  needsRestart = [],
 }: MemberStatus): (readonly [string, string])[] {
   return [
     ['booth member', `${address} (up ${(uptime / 1000).toFixed(1)} s)`],
     ...tickets.map(
       one => [`ticket ${one.ticket}`, `${one.granted ? '' : 'not '}granted here; owner ${printOwner(one)}`] as const,
     ),
+    ...tickets.flatMap(ticketMemberRows),
+    ...needsRestart.map(setting => ['needs a restart', setting] as const),
     ...tls.map(one => [`member ${one.address}`, one.connected ? 'connected' : 'NOT CONNECTED: see the log'] as const),
     ...replication.map(line => ['replication', line] as const),
   ]
@@ -62,6 +77,8 @@ export function printOwner(status: TicketStatus): string {
     bid && bid.value > 0 && `; this site bids ${bid.value}${bid.failback ? ' with fail-back' : ''}`,
     awaitedSites.length > 0 && `; not granted yet: waiting for ${awaitedSites.join(' and ')}, which may still own it`,
     (nodeDown ?? obstacle) && `; ${nodeDown ?? obstacle}`,
+    ...(status.members?.differences ?? []).map(one => `; ${one.member} differs in ${one.setting}`),
+    status.members?.pending && '; a change of members is pending',
   ]
     .filter(Boolean)
     .join('')

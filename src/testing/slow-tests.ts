@@ -89,6 +89,7 @@ export const slowTests: readonly string[] = [
   'src/simulate/cluster/gate.test.ts',
   'src/simulate/cluster/kept-runs.test.ts',
   'src/simulate/cluster/life-cycle.test.ts',
+  'src/simulate/cluster/members.test.ts',
   'src/simulate/cluster/ring.test.ts',
   'src/simulate/cluster/simulate.test.ts',
   'src/simulate/cluster/sites.test.ts',

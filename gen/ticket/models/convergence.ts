@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '230e9eb4bfac6d30b54495d2b55ae7328660d0b5cc8d48f9e15b37c5ace67950',
+  hash: '0599da957dadc9f01a7b7c79837b39e944368c782b3795ae66216fe317d4bb9a',
   config: settings.fields,
   phases: [],
   state: rules.state,

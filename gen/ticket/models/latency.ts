@@ -44,7 +44,7 @@ export type Usurp = Rec & { readonly kind: 'Usurp' }
 
 export const UsurpShape: RecordShape = { kind: 'record', name: 'Usurp', tag: true, fields: [] }
 
-const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round')
+const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round', 'incarnation')
 
 export interface RivalConfig {}
 
@@ -82,7 +82,7 @@ function react(name: string): Reaction<RivalWork> {
 
 /** spec/ticket/models/latency.mu:15 */
 function onUsurp(x: RivalWork): void {
-  x.send(Heartbeat$({ kind: 'Heartbeat', term: 9, validFor: 0, round: 0 }), 2)
+  x.send(Heartbeat$({ kind: 'Heartbeat', term: 9, validFor: 0, round: 0, incarnation: 0 }), 2)
 }
 
 const settings: Settings<RivalConfig> = {
@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '9985830e750b7c608e16342afdb0fbb785e8afa701ea8d21728b8dcbac260a97',
+  hash: 'd864959cab781194765a100c45033e25985a09ea335b694ca9d7b265b19b9e52',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'c8310bcf6776030be3f108a967cdb4b846dd328c43dd97f5a0b5a0967c957256',
+  hash: '5603188e0c46c6e5d3b36dfdb755e64c7bb2194914c753e9101c95dafaa17305',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: 'd7d162cd9ed7d56a30cf405a94a5de3f393b6045eb0ee9a2ab994c4343a2b142',
+  hash: 'f432728a19ae7b5541b8d11aebe65c2311f90723571a4818e9fce395399e7826',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -73,7 +73,7 @@ model ConvergesAfterMissedGrant of InquiryRules {
       restart 3
     }
   }
-  expect holds, distinct 3_685
+  expect holds, distinct 3_675
 }
 
 /// The other site is down during the grant that follows a revoke, and returns only when the owner has died.
@@ -162,7 +162,7 @@ model ConvergesAfterKill of ConvergenceRules {
       or isServed(TicketUse.inUse, { n.id for n in alive where n.id != 3 }, { n.id for n in alive where n.granted })
   fair weak deliver, timers, restarts
   assume within early
-  expect holds, distinct 1_885_561
+  expect holds, distinct 1_880_097
 }
 
 /// The same with a partition.
@@ -173,5 +173,5 @@ model ConvergesAfterPartition of ConvergenceRules {
     operator GrantTicket(immediate in { true }) at { 1, 2 } <= 1
   }
   assume within early
-  expect holds, distinct 3_299_286
+  expect holds, distinct 3_301_310
 }

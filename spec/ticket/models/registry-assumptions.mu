@@ -59,14 +59,14 @@ model SitesForgetful of SitesArbitratorWiped {
   expect violated once in 28 steps
 }
 
-/// Only the owner's booth.conf has an `acquire-after` that covers its stop.
+/// Only the owner's booth.conf has an `acquire-after` that covers its stop, and no `RegistryMembers` compares the settings.
 model SitesOtherTimes of SitesCut {
   nodes first { Ticket { acquireAfter: 5s } }
   nodes here { stop: 4s }
   expect violated once in 27 steps
 }
 
-/// The arbitrator is being replaced, and only the owner's booth.conf has the new one.
+/// The arbitrator is being replaced, and only the owner's booth.conf has the new one. Each member counts by its own file.
 model SitesOtherMembers of SitesCut {
   nodes first: 1 { Ticket { arbitrators: { 6 } } }
   nodes successor: 1 of Arbitrator {

@@ -97,7 +97,7 @@ model RegistrySplits of RegistryMoves {
     ~> (exists n in here: n.running) or (exists n in there: n.running) or no m in first: m.Candidacy.principal
   sometimes moves: exists n in there: n.running
   assume within early
-  expect holds, distinct 758_383
+  expect holds, distinct 820_961
 }
 
 const alone: Partition? = Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: false))

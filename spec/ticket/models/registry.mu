@@ -170,7 +170,7 @@ model RegistryWithdrawsEarly of RegistryElects {
   always highestWins: true
   always eventually served: true
   within unserved: (no n in here: n.running) and no n in there: n.running
-  expect holds, distinct 40_070
+  expect holds, distinct 39_986
 }
 /// No site bids, and an operator grants the ticket while the other site is down.
 model RegistryGrantWaits of RegistryElects {

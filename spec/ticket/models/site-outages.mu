@@ -124,6 +124,17 @@ model OutageInMaintenance of OutageRules {
   expect holds, distinct 11_551
 }
 
+/// The owner is cut off in maintenance mode, while the other site's member runs.
+model CutInMaintenance of OutageRules {
+  world {
+    schedule {
+      run Maintain(on: true) at 4
+      split { 1, 4 }, { 2, 3, 5 }
+    }
+  }
+  expect violated once
+}
+
 /// The member is restarted during the upgrade, and takes the ticket again although its cluster does not answer.
 model OutageMemberRestarts of OutageRules {
   world {

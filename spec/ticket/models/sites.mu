@@ -341,7 +341,7 @@ model SitesOwnerWiped of SitesKill {
       restart 1
     }
   }
-  expect holds, distinct 8_319
+  expect holds, distinct 8_361
 }
 /// The arbitrator loses its state folder while the sites do not reach each other.
 model SitesArbitratorWiped of SitesKill {
@@ -354,7 +354,7 @@ model SitesArbitratorWiped of SitesKill {
     }
   }
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 2
-  expect holds, distinct 268_917
+  expect holds, distinct 239_257
 }
 /// The other site's member loses its state folder, and no other follower knows the lease.
 model SitesFollowerWiped of SitesKill {
@@ -368,7 +368,7 @@ model SitesFollowerWiped of SitesKill {
       run GrantTicket(immediate: false) at 2
     }
   }
-  expect holds, distinct 224_014
+  expect holds, distinct 228_115
 }
 /// A stop may outlast `acquire-after`: a site that is cut off cannot ask for more time.
 model SitesSlowStop of SitesCut {
@@ -409,5 +409,5 @@ model SitesTwoFaults of SitesKill {
     gone after ProcessEnds
     faults <= 2
   }
-  expect holds, distinct 2_840_532
+  expect holds, distinct 4_732_936
 }

@@ -90,7 +90,7 @@ model TicketWaits of TicketLostUpdate {
 model TicketRegistry of TicketLostUpdate {
   nodes first { Ticket { acquireAfter: 1s, protocol: Registry, drift: 1_000, rounds: 2 } }
   nodes others { acquireAfter: 1s, protocol: Registry, drift: 1_000, rounds: 2 }
-  expect holds, distinct 356_982
+  expect holds, distinct 298_800
 }
 /// A member crashes and restarts at once. Renewals are infrequent, so each one matters.
 model TicketRegistryReboot of TicketRegistry {

@@ -204,7 +204,7 @@ scenario "a floating member is silent until it has its predecessor's lease, and 
   expect grants(emitted(WriteTicket)) == [false] and 1.phase == Init and 1.leader == None
   run CandidacyChanged(None, value: 0, willing: true, principal: true) at 1
   expect sent(AskStatus) == [AskStatus]
-  forge beat(3, 1) from 2 to 1
+  forge beat(5, 1) from 2 to 1
   expect sent(Ack) == [] and 1.leader == Some(2)
   settle for 139s
   expect not 1.complete

@@ -96,7 +96,7 @@ export const satellites: Verb = steering(
 
 export const reload: Verb = new Verb(
   'reload',
-  'reload the corosync.conf and keys of a running node',
+  'reload the configuration and keys of a running node or ticket member',
   'muster reload --state /var/lib/muster/1',
 )
   .option(...state)

@@ -41,6 +41,11 @@ export const ticket: Noun = new Noun('ticket', 'grant, revoke and list the ticke
       'muster ticket attribute shop replica current',
     ).option('--delete', 'delete the attribute'),
     new Verb(
+      'force-members <ticket>',
+      'put the members of booth.conf in force after a majority is lost for good',
+      'muster ticket force-members shop',
+    ),
+    new Verb(
       'replicate <ticket>',
       "send its resources' configuration to the other sites",
       'muster ticket replicate shop',

@@ -6,8 +6,6 @@ import { realAgents } from '../../runtime/resources/agents/system.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 
 interface HandlerOptions {
-  /** For each ticket, a program or a folder of programs, followed by the arguments. */
-  readonly commands: ReadonlyMap<string, readonly string[]>
   readonly address: string
   readonly name: string
   readonly file: string
@@ -17,9 +15,9 @@ interface HandlerOptions {
 const week = 7 * 86_400_000
 
 /** Runs a ticket's handler with the environment that boothd sets. The programs of a folder run in name order, until one fails. */
-export function handlerRunner({ commands, address, name, file }: HandlerOptions): RunHandler {
-  return async ({ ticket, expires, signal }) => {
-    const [target = '', ...args] = commands.get(ticket) ?? []
+export function handlerRunner({ address, name, file }: HandlerOptions): RunHandler {
+  return async ({ ticket, command, expires, signal }) => {
+    const [target = '', ...args] = command
     const env = {
       ...(process.env as Record<string, string>),
       BOOTH_TICKET: ticket,

@@ -20,21 +20,20 @@ interface BoothServiceOptions {
 
 /** Builds the services of a booth member: configuration replication, and the server for booth's clients. */
 export function boothServices(
-  conf: BoothConf,
   options: NodeOptions,
   { self, key, command, folder }: BoothServiceOptions,
 ): (member: Member) => Promise<readonly Service[]> {
-  const members = conf.members as readonly Peer[]
   const { replication: file, trace } = options
 
-  function settings(): Settings {
+  function settings(conf: BoothConf): Settings {
     if (file === undefined) return new Map()
     return readSettings(readFileSync(file, 'utf8'), file, new Set(conf.tickets.map(one => one.name)))
   }
 
-  async function replication({ daemon, configuration: channel, hosts }: Member): Promise<Service> {
-    const sites = new Map(members.filter(one => one.role === 'site').map(one => [one.id, one.address]))
-    if (!channel || !sites.has(self)) {
+  async function replication({ daemon, configuration: channel, hosts, conf }: Member): Promise<Service> {
+    const sites = (): Map<NodeId, string> =>
+      new Map(conf().members.flatMap(one => (one.role === 'site' ? [[one.id as NodeId, one.address]] : [])))
+    if (!channel || !sites().has(self)) {
       const error = channel
         ? 'an arbitrator has no resources to replicate'
         : 'replication requires --tls: a CIB has passwords'
@@ -52,20 +51,21 @@ export function boothServices(
       channel,
       folder,
       trace,
-      readSettings: settings,
-      owners: new Map([...hosts].map(([ticket, host]) => [ticket, () => viewOf(host).owners[0] ?? null])),
+      readSettings: () => settings(conf()),
+      owners: () => new Map([...hosts].map(([ticket, host]) => [ticket, () => viewOf(host).owners[0] ?? null])),
       cib: command === undefined ? undefined : siteCib(command, daemon.system),
     })
   }
 
   return async member => {
     const { daemon, tickets, traffic, configuration } = member
+    const conf = member.conf()
     const port = conf.members.find(one => one.id === self)?.port ?? conf.port
     // Replication starts first, so that no socket is left open if its settings are refused, and no client precedes its hosts.
     const replicating = await replication(member)
     const clients = await serveClients({
       self,
-      members,
+      members: () => member.conf().members as readonly Peer[],
       port,
       key,
       tickets,

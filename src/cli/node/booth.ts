@@ -1,8 +1,8 @@
+import { randomInt } from 'node:crypto'
 import path from 'node:path'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { readBoothKey } from '../../formats/booth/key.ts'
-import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { readKeyFile } from '../../os/trust.ts'
 import { controlPath } from '../../runtime/control/control.ts'
 import { realClock } from '../../runtime/host/clock.ts'
@@ -10,12 +10,12 @@ import { setHeapPolicy } from '../../runtime/host/heap.ts'
 import { nodeBehind } from '../../runtime/pacemaker-tools/installation.ts'
 import type { TlsSettings } from '../../runtime/ring/tls/links.ts'
 import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
-import { memberMachines, ticketNode } from '../../runtime/tickets/configure.ts'
+import { memberMachines, ticketNodes } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../spec-loader/load.ts'
 import { exitCodeOf, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
-import { loadBooth } from '../shared/load-booth.ts'
+import { loadBooth, resolveBooth } from '../shared/load-booth.ts'
 import { protectFromLoad } from '../shared/real-time.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
@@ -39,17 +39,18 @@ export async function run(options: NodeOptions): Promise<number> {
   if (machines.size < memberMachines.length) return fail('there is no machine for tickets: npm run gen')
   const command = role === 'site' ? (options.cib ?? findCommand('crm_ticket')) : undefined
   const { registry = false, floating = false } = options
-  const { fractions, maxtimeskew, tickets, file, name = path.parse(file).name } = conf
+  const { file, name = path.parse(file).name } = conf
   const cib =
     command === undefined ? undefined : findCib(command, { name, expiring: registry, clock: realClock, nodeBehind })
   if (floating && !(registry && cib)) return fail("--floating needs --registry, and a site's cluster")
   const keeps = registry ? 'Registry' : 'Booth'
   const mode = { keeps, reports: cib !== undefined, watches: cib?.().survey !== undefined, floating } as const
-  const nodes = new Map()
-  for (const ticket of conf.tickets) {
-    const made = ticketNode(one => machines.get(one) as AnyMachine, conf, ticket, self, mode)
-    if ('refused' in made) return fail(made.refused.map(why => refusal(conf, ticket, why)).join('\n'))
-    nodes.set(ticket.name, made.node)
+  const machineOf = (one: string): AnyMachine => machines.get(one) as AnyMachine
+  try {
+    // Refused settings are reported before any folder or socket is made.
+    ticketNodes(machineOf, conf, self, mode)
+  } catch (error) {
+    return fail((error as Error).message)
   }
   const log = logger(self, own.ip, options.json === true)
   protectFromLoad({}, log)
@@ -61,35 +62,32 @@ export async function run(options: NodeOptions): Promise<number> {
     )
   const folder = options.state ?? path.join('.muster', `booth-${own.ip}`)
   try {
-    const key = conf.authfile === undefined ? undefined : keyIn(conf.authfile)
-    const addresses = new Map(conf.members.map(one => [one.id as NodeId, one.ip as string]))
-    const commands = new Map(tickets.map(one => [one.name, one.handler]))
+    const key = keyOf(conf)
     const member = await startMember({
       self,
-      addresses,
+      conf,
+      key,
       port,
-      nodes,
+      mode,
+      machineOf,
       folder,
-      fractions,
-      maxtimeskew,
       log,
-      members: new Set(addresses.keys()),
+      reread: () => reread(file),
+      drawIncarnation: () => randomInt(1, 2 ** 31),
       control: options.control ?? controlPath(folder),
       seed: options.seed ?? Date.now() % 2 ** 32,
-      patience: Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
-      services: [boothServices(conf, options, { self, key, command, folder })],
+      patience: ({ tickets }) => Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
+      services: [boothServices(options, { self, key, command, folder })],
       revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),
-      ...(key && { key }),
       ...(tls && { tls }),
       registry,
-      floating,
       isSite: role === 'site',
       ...(cib && { cib }),
-      handler: handlerRunner({ commands, address: own.ip, name, file }),
+      handler: handlerRunner({ address: own.ip, name, file }),
       storeLimit: options.record || undefined,
       ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
-    if (tls) process.on('SIGHUP', () => void member.reload())
+    process.on('SIGHUP', () => void member.reload())
     return await untilEnded(member, log)
   } catch (error) {
     fail((error as Error).message)
@@ -112,13 +110,14 @@ function ownMember({ file, members }: BoothConf, position: number | undefined): 
     : `${file}: choose a member with --id 1 to ${members.length}, in the order of the file`
 }
 
-/** Points at the line of the option that the reason names, or else at the line of the ticket. */
-function refusal({ file }: BoothConf, ticket: TicketConf, why: string): string {
-  const { at } = why.split(' ').flatMap(word => ticket.written.get(word) ?? [])[0] ?? ticket
-  return `${file}:${at.line}: ${why} for ticket ${ticket.name}`
+async function reread(file: string): Promise<{ readonly conf: BoothConf; readonly key: Uint8Array | undefined }> {
+  const { conf, errors } = await resolveBooth(file)
+  if (!conf) throw new Error(errors.trimEnd())
+  return { conf, key: keyOf(conf) }
 }
 
-function keyIn(file: string): Uint8Array {
+function keyOf({ authfile: file }: BoothConf): Uint8Array | undefined {
+  if (file === undefined) return undefined
   const key = readBoothKey(readKeyFile(file))
   if (!key) throw new Error(`${file}: the key of \`authfile\` needs at least 8 bytes`)
   return key
@@ -138,10 +137,5 @@ function tlsOf(conf: BoothConf, options: NodeOptions): TlsSettings | string | un
   if (port < 1 || port > 65_535 || port === conf.port)
     return `--tls-port: expected 1 to 65535 except ${conf.port}, which booth's clients use`
   const beat = Math.max(500, Math.min(5000, ...conf.tickets.map(one => one.timeout)))
-  return {
-    folder: tls,
-    port,
-    beat,
-    names: new Map(conf.members.map(one => [one.id as NodeId, one.address])),
-  }
+  return { folder: tls, port, beat }
 }

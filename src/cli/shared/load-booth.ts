@@ -5,6 +5,14 @@ import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts
 
 /** Reads a booth.conf, and resolves each host name in it once. Diagnostics go to stderr. */
 export async function loadBooth(file: string): Promise<BoothConf | undefined> {
+  const { conf, errors } = await resolveBooth(file)
+  process.stderr.write(errors)
+  return conf
+}
+
+export async function resolveBooth(
+  file: string,
+): Promise<{ readonly conf: BoothConf | undefined; readonly errors: string }> {
   const text = readFileSync(file, 'utf8')
   const { conf: first } = readBoothConf(text, file)
   const hosts = new Map<string, string>()
@@ -14,6 +22,5 @@ export async function loadBooth(file: string): Promise<BoothConf | undefined> {
       if (found) hosts.set(address, found.address)
     }
   const { conf, diagnostics } = readBoothConf(text, file, { lookup: host => hosts.get(host) })
-  process.stderr.write(renderDiagnostics(diagnostics, file, text))
-  return conf
+  return { conf, errors: renderDiagnostics(diagnostics, file, text) }
 }

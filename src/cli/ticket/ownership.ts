@@ -27,6 +27,11 @@ export const release: Action = {
   run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-release', ticket })),
 }
 
+export const forceMembers: Action = {
+  operands: 'TICKET',
+  run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-force-members', ticket })),
+}
+
 const resultMessages: Readonly<Record<string, string>> = {
   Success: 'done',
   More: 'requested; the election has no result yet',
@@ -38,6 +43,8 @@ const resultMessages: Readonly<Record<string, string>> = {
   Overgrant: 'refused: it is already granted',
   Idle: 'not granted to any site',
   NoSite: 'refused: an arbitrator cannot own a ticket',
+  MembersUnsettled: 'refused: the members have not agreed that this is one of their sites; see muster status',
+  SitesMissing: 'refused: these sites of booth.conf do not answer, or have other members',
   Redirect: 'not done: the owner has changed or does not answer',
 }
 

@@ -1,6 +1,6 @@
 import { ask, controlPath } from '../../runtime/control/control.ts'
 import type { Action, Ask, TicketOptions } from './action.ts'
-import { grant, list, release, revoke } from './ownership.ts'
+import { forceMembers, grant, list, release, revoke } from './ownership.ts'
 import { replicate } from './replicate.ts'
 import { attribute, bid } from './settings.ts'
 
@@ -12,6 +12,7 @@ const actions: Readonly<Record<string, Action>> = {
   bid,
   attribute,
   replicate,
+  'force-members': forceMembers,
 }
 
 /** `--immediate` is exempt, because earlier releases accept it with any action. */

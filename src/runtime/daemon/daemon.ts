@@ -59,6 +59,8 @@ export interface ServedHost extends Host, Pick<Ports, 'witness'> {
   readonly disk: DiskSpace
   /** Adds services that take the signals of this host. */
   readonly serve: (services: readonly Service[]) => void
+  /** Stops the host, and closes its services and traces. Its stored state remains. */
+  readonly remove: () => Promise<unknown>
 }
 
 /** The interface through which hosts and services are added to a starting daemon. */
@@ -73,6 +75,8 @@ export interface Assembly extends Daemon, Pick<Control, 'sendLine' | 'deliver'> 
   readonly serve: (services: readonly Service[]) => void
   /** Opens the store and the trace. The host starts when the assembly is complete. */
   readonly host: (node: Node, options: HostOptions) => ServedHost
+  /** Starts the hosts that a reload has added. */
+  readonly startHosts: () => void
 }
 
 /**
@@ -86,8 +90,9 @@ export async function startDaemon(
 ): Promise<Daemon> {
   const { folder, log, system = realSystem } = options
   const traces = recorders(options, system)
-  const services: Service[] = [traces]
-  const hosts: Host[] = []
+  let services: readonly Service[] = [traces]
+  const [hosts, unstarted] = [new Set<Host>(), new Set<Host>()]
+  let reloaded: Promise<string | undefined> = Promise.resolve(undefined)
   const [ended, hurried] = [deferred<Exit>(), deferred<void>()]
   let phase: 'starting' | 'running' | 'stopping' | 'over' = 'starting'
   let stops = 0
@@ -96,7 +101,7 @@ export async function startDaemon(
   const daemon: Daemon = {
     status: () => Object.assign({}, ...services.map(one => one.status?.())),
     metrics: () => services.map(one => one.metrics?.() ?? '').join(''),
-    reload: async () => (await Promise.all(services.map(one => one.reload?.()))).find(why => why !== undefined),
+    reload: () => (reloaded = reloaded.then(reloadServices, reloadServices)),
     stop: () => (stops++ === 0 ? leave() : hurried.resolve()),
     ended: ended.promise,
   }
@@ -105,7 +110,9 @@ export async function startDaemon(
     status: () => daemon.status() as Json,
     reload: async request => {
       const error = services.some(one => one.reload) ? await daemon.reload() : unanswered(request)
-      return error === undefined ? { done: true } : { error }
+      if (error !== undefined) return { error }
+      const notes = services.flatMap(one => one.reloadNotes?.() ?? [])
+      return { done: true, ...(notes.length > 0 && { notes }) }
     },
     stop: () => {
       // The reply is sent before the daemon stops.
@@ -121,19 +128,44 @@ export async function startDaemon(
   }
 
   function serve(more: readonly Service[]): void {
-    services.push(...more)
+    services = [...services, ...more]
     Object.assign(handlers, ...more.map(one => one.requests))
   }
 
+  /** A service may depend on what an earlier one has reloaded. */
+  async function reloadServices(): Promise<string | undefined> {
+    const refusals: (string | undefined)[] = []
+    for (const { reload } of services) if (reload) refusals.push(await reload())
+    return refusals.find(why => why !== undefined)
+  }
+
   function host(node: Node, given: HostOptions): ServedHost {
-    const recorder = traces.open(given.name, given.trace ?? options.trace)
-    const made = openHost(node, { ...options, ...given, system }, recorder, serve, why => {
-      log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${why.message}`, 'error')
-      void finish('halted')
-    })
-    hosts.push(made)
+    const own: Service[] = []
+    const serveOwn = (more: readonly Service[]): void => {
+      own.push(...more)
+      serve(more)
+    }
+    const { close, ...recorder } = traces.open(given.name, given.trace ?? options.trace)
+    serveOwn([{ close }])
+    const made: ServedHost = {
+      ...openHost(node, { ...options, ...given, system }, recorder, serveOwn, why => {
+        log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${why.message}`, 'error')
+        void finish('halted')
+      }),
+      remove: () => {
+        made.stop(true)
+        for (const all of [hosts, unstarted]) all.delete(made)
+        services = services.filter(one => !own.includes(one))
+        return Promise.all(own.map(one => one.close?.()))
+      },
+    }
+    for (const all of [hosts, unstarted]) all.add(made)
     if (options.observer) made.serve([options.observer(made)])
     return made
+  }
+
+  function startHosts(): void {
+    for (const one of unstarted) if (phase === 'running' && unstarted.delete(one)) one.start()
   }
 
   async function shutDown(): Promise<void> {
@@ -151,7 +183,7 @@ export async function startDaemon(
     await Promise.all(services.map(one => one.close?.()))
     await control.close()
     // The last line of the trace may be the one that cannot be written.
-    ended.resolve(hosts.some(one => one.halted()) ? 'halted' : how)
+    ended.resolve([...hosts].some(one => one.halted()) ? 'halted' : how)
   }
 
   system.files.makeFolder(folder)
@@ -172,6 +204,7 @@ export async function startDaemon(
       log,
       serve,
       host,
+      startHosts,
       sendLine: control.sendLine,
       deliver: control.deliver,
     })
@@ -180,7 +213,7 @@ export async function startDaemon(
     throw error
   }
   phase = 'running'
-  for (const one of hosts) if (phase === 'running') one.start()
+  startHosts()
   return daemon
 }
 
@@ -190,7 +223,7 @@ function openHost(
   recorder: RecorderPorts,
   serve: Assembly['serve'],
   onHalt: (why: Error) => void,
-): ServedHost {
+): Omit<ServedHost, 'remove'> {
   const { send, multicast } = options
   const { clock, files } = options.system
   const store = openStore(options.folder, node.stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })

@@ -28,7 +28,10 @@ export type RecorderPorts = Pick<Ports, 'record' | 'rotate' | 'store' | 'witness
 /** The traces of all hosts of a daemon. Their recordings share the limit of the store equally. */
 export interface Recorders extends Service {
   /** The only host of a daemon has no name. */
-  readonly open: (name: string | undefined, trace: string | undefined) => RecorderPorts
+  readonly open: (
+    name: string | undefined,
+    trace: string | undefined,
+  ) => RecorderPorts & { readonly close: () => Promise<unknown> }
 }
 
 const writeTimeoutMs = 10_000
@@ -44,15 +47,14 @@ export function recorders(
   }: RecorderOptions & { readonly folder: string; readonly log: Log },
   { clock, files }: System,
 ): Recorders {
-  const stores: TraceStore[] = []
+  let stores: readonly TraceStore[] = []
   const verdicts = traceVerdicts(folder, clock, log, () => stores.find(one => one.suspended)?.suspended)
-  const opened: ({ readonly close: () => unknown } | undefined)[] = [verdicts]
 
   function openStore(name: string | undefined, total: number): TraceStore {
-    const limit = (): number => total / stores.length
+    const limit = (): number => total / Math.max(1, stores.length)
     const own = path.join(storeFolder(folder), name === undefined ? 'node' : `ticket.${encodeURIComponent(name)}`)
     const store = new TraceStore({ files: segmentFiles(own, limit), clock, traceTime, log, limit })
-    stores.push(store)
+    stores = [...stores, store]
     verdicts.watch(path.basename(own))
     return store
   }
@@ -64,8 +66,11 @@ export function recorders(
         trace === undefined ? undefined : openRotating(trace, traceSecrets ? 'clear' : 'hidden', traceLimit, suspension)
       const store = storeLimit === undefined ? undefined : openStore(name, storeLimit)
       const witness = (file || store) && files === realFiles ? new Witness() : undefined
-      opened.push(file, store, witness)
-      return { record: file?.record, rotate: file?.rotate, store, witness, traceTime }
+      const close = async (): Promise<void> => {
+        await Promise.all([file, store, witness].map(one => one?.close()))
+        stores = stores.filter(one => one !== store)
+      }
+      return { record: file?.record, rotate: file?.rotate, store, witness, traceTime, close }
     },
     requests: {
       'traces-wait': async () => {
@@ -75,6 +80,6 @@ export function recorders(
     },
     status: verdicts.status,
     metrics: verdicts.metrics,
-    close: () => Promise.all(opened.map(one => one?.close())),
+    close: verdicts.close,
   }
 }

@@ -23,6 +23,8 @@ export interface Service {
   readonly metrics?: () => string
   /** Reloads the configuration. Resolves with the reason if the reload was refused. */
   readonly reload?: () => Promise<string | undefined>
+  /** What the operator should know after a reload that was not refused. */
+  readonly reloadNotes?: () => readonly string[]
   /** Stops cleanly while the hosts still run, the last service first. `hurried` resolves at a second request to stop. */
   readonly shutdown?: (hurried: Promise<void>) => Promise<unknown> | undefined
   /** Releases its resources after the last step of the hosts, and also after a halt or a failed start. */

@@ -8,6 +8,7 @@ export const ticketVerbs = {
   'ticket-grant': { ticket, immediate: optional(flag) },
   'ticket-revoke': { ticket },
   'ticket-release': { ticket },
+  'ticket-force-members': { ticket },
   'ticket-bid': { ticket, value: nullable(integer(0, 2 ** 31 - 1)), failback: optional(flag) },
   'ticket-attributes': { ticket },
   // The lengths are boothd's.

@@ -11,10 +11,11 @@ const term = fc.nat()
 const leader = fc.constantFrom(null, 1, 2, 3)
 const validFor = fc.nat()
 const offer = fc.option(fc.record({ value: fc.nat(), failback: fc.boolean(), nodes: fc.nat(999) }).map(one => rec(one)))
+const incarnation = fc.nat()
 const command = fc.constantFrom('ToRevoke', 'ToRelease')
 const progress = fc.constantFrom('Accepted', 'Completed', 'NotOwner', 'Unwanted')
 const messages = fc.oneof(
-  fc.record({ kind: fc.constant('AskStatus') }),
+  fc.record({ kind: fc.constantFrom('AskStatus', 'AskStatement') }),
   fc.record({
     kind: fc.constant('MyIndex'),
     leader,
@@ -22,6 +23,7 @@ const messages = fc.oneof(
     validFor,
     vacant: fc.boolean(),
     lastOwned: fc.constant(null),
+    incarnation,
   }),
   fc.record({
     kind: fc.constant('MyIndex'),
@@ -30,6 +32,7 @@ const messages = fc.oneof(
     validFor: fc.constant(0),
     vacant: fc.boolean(),
     lastOwned: term,
+    incarnation,
   }),
   fc.record({ kind: fc.constant('Forward'), command, term }),
   fc.record({ kind: fc.constant('Forwarded'), command, progress }),
@@ -39,10 +42,11 @@ const messages = fc.oneof(
     reason: fc.constantFrom('Admin', 'TicketLost', 'Reacquire', 'StepDown'),
     lastOwned: fc.option(fc.integer({ min: -1 })),
   }),
-  fc.record({ kind: fc.constant('VoteFor'), leader, term, offer }),
-  fc.record({ kind: fc.constant('Heartbeat'), term, validFor, round: fc.nat() }),
+  fc.record({ kind: fc.constant('VoteFor'), leader, term, offer, incarnation: fc.constant(0) }),
+  fc.record({ kind: fc.constant('VoteFor'), leader, term, offer: fc.constant(null), incarnation }),
+  fc.record({ kind: fc.constant('Heartbeat'), term, validFor, round: fc.nat(), incarnation }),
   fc.record({ kind: fc.constant('Update'), term, validFor }),
-  fc.record({ kind: fc.constant('Revoke'), term, drained: fc.boolean() }),
+  fc.record({ kind: fc.constant('Revoke'), term, drained: fc.boolean(), incarnation }),
   fc.record({
     kind: fc.constant('Ack'),
     request: fc.constantFrom('OfHeartbeat', 'OfUpdate', 'OfRevoke'),

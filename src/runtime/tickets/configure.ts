@@ -1,3 +1,5 @@
+import { crc32 } from 'node:zlib'
+import type { MemberSettings, Seat } from '../../../gen/ticket/members/lists.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
@@ -6,7 +8,7 @@ import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
 
 type ProtocolMode = 'Booth' | 'Registry'
 
-interface Mode {
+export interface Mode {
   readonly keeps: ProtocolMode
   /** The member has a cluster to write to. */
   readonly reports: boolean
@@ -23,36 +25,46 @@ export const memberMachines: readonly string[] = [
   'Forwarder',
   'TicketWriter',
   'SiteSurvey',
+  'RegistryMembers',
 ]
 
 /** The interval between surveys of the site's cluster. */
 export const surveyMs = 2000
 
+/** Configures the machines of all tickets. Throws, with file and line, if one refuses its settings. */
+export function ticketNodes(
+  machineOf: (name: string) => AnyMachine,
+  conf: BoothConf,
+  self: NodeId,
+  mode: Mode,
+): Map<string, Node> {
+  const nodeOf = (ticket: TicketConf): Node => {
+    const made = ticketNode(machineOf, conf, ticket, self, mode)
+    if ('refused' in made) throw new Error(made.refused.map(why => refusal(conf, ticket, why)).join('\n'))
+    return made.node
+  }
+  return new Map(conf.tickets.map(one => [one.name, nodeOf(one)]))
+}
+
+/** Points at the line of the option that the reason names, or else at the line of the ticket. */
+function refusal({ file }: BoothConf, ticket: TicketConf, why: string): string {
+  const { at } = why.split(' ').flatMap(word => ticket.written.get(word) ?? [])[0] ?? ticket
+  return `${file}:${at.line}: ${why} for ticket ${ticket.name}`
+}
+
 /** Configures the machines of one ticket from booth.conf. */
 export function ticketNode(
   machineOf: (name: string) => AnyMachine,
-  { members }: BoothConf,
+  conf: BoothConf,
   ticket: TicketConf,
   self: NodeId,
   { keeps, reports, watches, floating }: Mode,
 ): { readonly node: Node } | { readonly refused: readonly string[] } {
-  const known = members.flatMap(({ id, ...member }) => (id === undefined ? [] : [{ id, ...member }]))
-  const ids = (role: string): Value => setOf(known.filter(one => one.role === role).map(one => one.id))
   const { expire, timeout, retries, acquireAfter, manual } = ticket
   const renewalFreq = renewalOf(ticket)
-  const common = {
-    sites: ids('site'),
-    arbitrators: ids('arbitrator'),
-    renewalFreq,
-    timeout,
-    retries,
-    reports,
-    floating,
-    addresses: mapOf(known.map(one => [one.id, one.address] as const)),
-  }
-  const positions = mapOf(known.map((one, i) => [one.id, i] as const))
+  const common = { ...memberFields(conf, ticket), renewalFreq, timeout, retries, reports, floating }
   const prerequisites = new List(
-    (known.some(one => one.id === self && one.role === 'site') ? ticket.prerequisites : []).map(
+    (conf.members.some(one => one.id === self && one.role === 'site') ? ticket.prerequisites : []).map(
       ({ automatic, name, equal, value }) => rec({ byOperator: !automatic, name, equal, value }),
     ),
   )
@@ -65,7 +77,6 @@ export function ticketNode(
             expire,
             acquireAfter,
             keeps,
-            positions,
             recheck: Math.ceil(timeout / 8),
             assisted: true,
             inquires: keeps === 'Registry',
@@ -83,6 +94,7 @@ export function ticketNode(
     Forwarder: { timeout, retries: keeps === 'Registry' ? retries : 0 },
     TicketWriter: { enabled: reports, reads: !floating, leased: !manual, patience: expire },
     SiteSurvey: { manual, searches: manual && watches && !floating },
+    RegistryMembers: { busyInterval: timeout, storesInCluster: floating },
   }
   const machines = Object.keys(configs).map(machineOf)
   const made = machines.map(machine => machine.configure(self, configs[machine.name] ?? {}))
@@ -90,4 +102,43 @@ export function ticketNode(
   if (refused.length > 0) return { refused }
   const contexts = made.flatMap(one => ('config' in one ? [{ self, config: one.config }] : []))
   return { node: { stack: { name: manual ? 'ManualMember' : 'TicketMember', machines }, self, contexts } }
+}
+
+/** The settings of `Ticket` or `ManualTicket` that list the members. */
+export function memberFields({ members }: BoothConf, { manual }: TicketConf): Readonly<Record<string, Value>> {
+  const known = members.flatMap(({ id, ...member }) => (id === undefined ? [] : [{ id, ...member }]))
+  const ids = (role: string): Value => setOf(known.filter(one => one.role === role).map(one => one.id))
+  return {
+    sites: ids('site'),
+    arbitrators: ids('arbitrator'),
+    addresses: mapOf(known.map(one => [one.id, one.address] as const)),
+    ...(!manual && { positions: mapOf(known.map((one, i) => [one.id, i] as const)) }),
+  }
+}
+
+export function memberListOf({ members }: BoothConf): MemberSettings['members'] {
+  return mapOf(
+    members.map(({ id, ip, role }): [NodeId, Seat] => [
+      id as NodeId,
+      rec({ address: ip as string, role: role === 'site' ? 'Owning' : 'Voting' }),
+    ]),
+  )
+}
+
+/** The settings that members compare. */
+export function memberSettings(
+  conf: BoothConf,
+  { expire, acquireAfter, manual }: TicketConf,
+  mode: Mode,
+): MemberSettings {
+  const names = conf.tickets.map(one => one.name).sort()
+  return rec({
+    members: memberListOf(conf),
+    expire,
+    acquireAfter,
+    tickets: crc32(names.join(' ')),
+    registry: mode.keeps === 'Registry',
+    manual,
+    fractions: conf.fractions,
+  })
 }

@@ -1,41 +1,34 @@
 /*
  * A booth member (site or arbitrator). Each ticket has its own host, which runs the machines of `spec/ticket/stacks.mu`. `network.ts`
  * carries their messages, and `ticket.ts` connects them to operators and to the site's cluster (`cib.ts`). `clients` serves booth's TCP
- * clients, and `replication` copies resource definitions between sites.
+ * clients, `replication` copies resource definitions between sites, and `members` shows how the members and their files differ.
  */
 
-import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import type { NodeId } from '../../core/machine.ts'
-import type { Node } from '../../core/stack.ts'
+import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TracesStatus } from '../../trace/rechecks.ts'
-import { type Assembly, type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
+import { type Assembly, type Daemon, type DaemonOptions, startDaemon } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
-import type { Stored } from '../host/store.ts'
-import type { TlsSettings } from '../ring/tls/links.ts'
-import { type OfTicket, ofTicket, type TicketCodecOptions, ticketCodec } from './codec.ts'
-import { type Network, openNetwork } from './network.ts'
+import { type Network, type NetworkOptions, openNetwork } from './network.ts'
+import { planReload } from './reload.ts'
 import { type RequestOptions, ticketRequests } from './requests.ts'
 import { watchSite } from './site.ts'
-import { serveTicket, type Ticket, type TicketOptions, type TicketStatus } from './ticket.ts'
+import type { TicketStatus } from './ticket.ts'
+import { type TicketHostOptions, type TicketHosts, ticketHosts } from './ticket-hosts.ts'
+import { viewOf } from './view.ts'
 
-interface MemberOptions
-  extends DaemonOptions,
-    TicketOptions,
-    RequestOptions,
-    Omit<TicketCodecOptions, 'now' | 'tickets'> {
-  readonly self: NodeId
-  readonly port: number
-  /** The configured stack of machines for each ticket. */
-  readonly nodes: ReadonlyMap<string, Node>
-  readonly tls?: TlsSettings
-  /** Further services, which are created before the hosts start. */
+interface MemberOptions extends DaemonOptions, TicketHostOptions, RequestOptions, Omit<NetworkOptions, 'deliver'> {
+  /** Reads booth.conf and its key again. Rejects with the file's errors. */
+  readonly reread: () => Promise<Pick<NetworkOptions, 'conf' | 'key'>>
+  /** Further services, which are created before the hosts start, and are reloaded after booth.conf. */
   readonly services?: readonly ((member: Member) => readonly Service[] | Promise<readonly Service[]>)[]
 }
 
-export interface Member extends Network {
+export interface Member extends Pick<Network, 'traffic' | 'configuration'>, Pick<TicketHosts, 'hosts' | 'tickets'> {
   readonly daemon: Assembly
-  readonly hosts: ReadonlyMap<string, ServedHost>
-  readonly tickets: ReadonlyMap<string, Ticket>
+  /** The configuration as of the last reload. */
+  readonly conf: () => BoothConf
 }
 
 export interface MemberStatus {
@@ -44,6 +37,8 @@ export interface MemberStatus {
   /** Milliseconds. */
   readonly uptime: number
   readonly tickets: readonly TicketStatus[]
+  /** The settings that the last reload found changed, and could not apply. */
+  readonly needsRestart?: readonly string[]
   /** With TLS: the other members. */
   readonly tls?: readonly { readonly address: string; readonly connected: boolean }[]
   /** The latest result for each ticket and site. */
@@ -59,67 +54,72 @@ export function startMember(options: MemberOptions): Promise<Daemon> {
 }
 
 async function assemble(options: MemberOptions, daemon: Assembly): Promise<void> {
-  const { self, nodes, addresses, port, tls, log } = options
+  const { self, port, tls, log } = options
   const { clock } = daemon.system
   const started = clock.now()
-  const hosts = new Map<string, ServedHost>()
-  const tickets = new Map<string, Ticket>()
-  // TLS needs neither booth's MAC nor its timestamps, which depend on the system clock.
-  const { key: _, ...keyless } = options
-  const codec = ticketCodec({
-    ...(tls ? keyless : options),
-    tickets: new Set(nodes.keys()),
-    now: clock.wall,
-    steady: clock.now,
-  })
+  let { conf } = options
+  let needsRestart: readonly string[] = []
+  let isStopping = false
+  let opened: TicketHosts | undefined
   const network = await openNetwork(daemon, {
-    self,
-    port,
-    addresses,
-    codec,
-    ...(tls && { tls }),
-    deliver: (from, message) => void hosts.get((message as OfTicket).ticket)?.deliver(from, (message as OfTicket).of),
+    ...options,
+    deliver: (from, { ticket, of }) => void opened?.hosts.get(ticket)?.deliver(from, of),
   })
-  const site = options.cib && (await watchSite(daemon, options.cib, options.floating === true))
+  const address = network.addresses.get(self)
+  const site = options.cib && watchSite(daemon, options.cib, options.mode.floating)
+  await site?.readInheritance()
+  opened = ticketHosts(daemon, network, site, options)
+  const { hosts, tickets, configure } = opened
+
+  async function reload(): Promise<undefined> {
+    const file = await options.reread()
+    if (file.conf.tickets.some(one => !hosts.has(one.name))) await site?.readInheritance()
+    if (isStopping) throw new Error('the member is stopping')
+    const plan = planReload(conf, file.conf, self, new Map([...hosts].map(([name, host]) => [name, viewOf(host)])))
+    const closed = configure(plan.conf)
+    conf = plan.conf
+    needsRestart = [...plan.needsRestart, ...(isDeepStrictEqual(file.key, options.key) ? [] : ['the key of authfile'])]
+    log('reloaded', `reloaded ${conf.file}: ${conf.members.length} members, ${countOf(conf)}`)
+    for (const note of restartNotes()) log('reloaded', note, 'warning')
+    await closed
+  }
+
+  const restartNotes = (): string[] =>
+    needsRestart.length > 0 ? [`these changes need a restart of the member: ${needsRestart.join(', ')}`] : []
+  const pendingNotes = (): string[] =>
+    [...tickets.values()].some(one => one.status().members?.pending)
+      ? ['the new members take effect once all of them have this file; muster status shows what is missing']
+      : []
+
   daemon.serve([
     {
       requests: ticketRequests(tickets, options),
       status: () => ({
         node: self,
-        address: addresses.get(self),
+        address,
         uptime: Math.round(clock.now() - started),
         tickets: [...tickets.values()].map(one => one.status()),
+        ...(needsRestart.length > 0 && { needsRestart }),
       }),
-      shutdown: hurried => Promise.race([hurried, Promise.all([...tickets.values()].map(one => one.shutDown()))]),
+      reload: () =>
+        reload().catch(({ message }: Error) => {
+          log('reloaded', `keeping the old members and tickets: ${message}`, 'warning')
+          return message
+        }),
+      reloadNotes: () => [...restartNotes(), ...pendingNotes()],
+      shutdown: hurried => {
+        isStopping = true
+        return Promise.race([hurried, Promise.all([...tickets.values()].map(one => one.shutDown()))])
+      },
+      close: () => (isStopping = true),
     },
   ])
-  for (const [ticket, node] of nodes) {
-    const file = encodeURIComponent(ticket)
-    const host = daemon.host(node, {
-      name: ticket,
-      folder: path.join(options.folder, file),
-      adapt: stored => upgraded(stored, node),
-      ...(options.trace && nodes.size > 1 && { trace: `${options.trace}.${file}` }),
-      send: (to, message) => network.transport.send(to, ofTicket(ticket, message)),
-    })
-    hosts.set(ticket, host)
-    tickets.set(ticket, serveTicket(ticket, host, daemon, { ...options, site }))
-  }
-  for (const more of options.services ?? []) daemon.serve(await more({ ...network, daemon, hosts, tickets }))
-  log('started', `${nodes.size} ticket${nodes.size === 1 ? '' : 's'}, on ${addresses.get(self)}:${tls?.port ?? port}`)
+  await configure(conf)
+  for (const more of options.services ?? [])
+    daemon.serve(await more({ ...network, daemon, hosts, tickets, conf: () => conf }))
+  log('started', `${countOf(conf)}, on ${address}:${tls?.port ?? port}`)
 }
 
-/** Adds the fields that earlier releases did not store. Returns an error text if the ticket's mode has changed. */
-function upgraded(stored: Stored, { stack }: Node): Stored | string {
-  const manual = stack.machines[0]?.name === 'ManualTicket'
-  if (manual !== 'ManualTicket' in stored)
-    return 'the `mode` of its ticket has changed. With the ticket revoked, remove the folder of this file'
-  const all = { Candidacy: { bid: null, attributes: [] }, ...stored }
-  if (manual) return all
-  const { leader = null, revoked, vacant, term = 0 } = stored.Ticket ?? {}
-  const lastOwned = leader !== null || revoked || vacant ? term : -1
-  return {
-    ...all,
-    Ticket: { active: false, revoking: false, vacant: false, complete: true, lastOwned, ...stored.Ticket },
-  }
+function countOf({ tickets }: BoothConf): string {
+  return `${tickets.length} ticket${tickets.length === 1 ? '' : 's'}`
 }

@@ -24,6 +24,11 @@ const wasOwned = 'Ownd'
 /** Added to `lastOwned`, which begins at -1, since 0 means that it is absent. */
 const ownedOffset = 2
 
+/** The result of a status request that asks for a statement. */
+const compare = 'Cmpr'
+/** An incarnation takes the place of the result. It has this bit, which no code has. */
+const incarnationBit = 2 ** 31
+
 type Fields = Named & Readonly<Record<string, string | number | boolean | null | undefined>>
 
 function keyOf<T extends string>(table: Readonly<Record<T, string>>, value: string): T | undefined {
@@ -32,6 +37,8 @@ function keyOf<T extends string>(table: Readonly<Record<T, string>>, value: stri
 
 /** Converts a message to booth's fields. With `fractions`, times are in milliseconds, else in seconds; all members must agree on that. */
 export function toDatagram(message: Named, self: NodeId, ticket: string, fractions: boolean): Datagram {
+  if (message.kind === 'AskStatement')
+    return { ...toDatagram(rec({ kind: 'AskStatus' }), self, ticket, fractions), result: compare }
   const fields = message as Fields
   const kind = message.kind as keyof typeof commands
   const owner = ['RequestVote', 'Heartbeat', 'Update'].includes(kind) ? self : fields.leader
@@ -51,6 +58,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
       (kind === 'MyIndex'
         ? { reason: wasOwned, validFor: Math.min(noOne, fields.lastOwned) }
         : { options: Math.min(noOne, fields.lastOwned + ownedOffset) })),
+    ...(fields.incarnation ? { result: codeOf(Number(fields.incarnation)) } : {}),
     ...(fields.command !== undefined && { request: forwarded[fields.command as keyof typeof forwarded] }),
     ...(fields.progress !== undefined && { result: progresses[fields.progress as keyof typeof progresses] }),
   }
@@ -73,7 +81,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
 /** Converts booth's fields to a message of the spec. Refuses a leader that is not a member. */
 export function fromDatagram(
   { from, cmd, request, options, reason, result, leader: id, term, validFor: valid }: Datagram,
-  members: ReadonlySet<NodeId>,
+  members: Pick<ReadonlySet<NodeId>, 'has'>,
   fractions: boolean,
 ): Named | { readonly refused: string } {
   const leader = id === noOne || id === 0 ? null : id
@@ -83,6 +91,7 @@ export function fromDatagram(
     ? rec({ value: valid, failback: result[0] === 'F', nodes: Number(result.slice(1)) })
     : null
   const command = keyOf(forwarded, request)
+  const incarnation = incarnationIn(result)
   switch (keyOf(commands, cmd)) {
     case 'Forward':
       return command ? rec({ kind: 'Forward', command, term }) : { refused: 'it forwards no command' }
@@ -91,25 +100,25 @@ export function fromDatagram(
       return command && progress ? rec({ kind: 'Forwarded', command, progress }) : { refused: 'it answers nothing' }
     }
     case 'AskStatus':
-      return rec({ kind: 'AskStatus' })
+      return rec({ kind: result === compare ? 'AskStatement' : 'AskStatus' })
     case 'MyIndex': {
       const known = reason === wasOwned ? { validFor: 0, lastOwned: valid } : { validFor, lastOwned: null }
-      return rec({ kind: 'MyIndex', leader, term, vacant: options === 1, ...known })
+      return rec({ kind: 'MyIndex', leader, term, vacant: options === 1, ...known, incarnation })
     }
     case 'RequestVote': {
       const lastOwned = options === 0 ? null : options - ownedOffset
       return rec({ kind: 'RequestVote', term, reason: keyOf(reasons, reason) ?? 'Reacquire', lastOwned })
     }
     case 'VoteFor':
-      return rec({ kind: 'VoteFor', leader, term, offer })
+      return rec({ kind: 'VoteFor', leader, term, offer, incarnation })
     case 'Heartbeat':
       if (leader !== from) return { refused: 'it speaks for another leader' }
-      return rec({ kind: 'Heartbeat', term, validFor, round: options })
+      return rec({ kind: 'Heartbeat', term, validFor, round: options, incarnation })
     case 'Update':
       if (leader !== from) return { refused: 'it speaks for another leader' }
       return rec({ kind: 'Update', term, validFor })
     case 'Revoke':
-      return rec({ kind: 'Revoke', term, drained: options === 1 })
+      return rec({ kind: 'Revoke', term, drained: options === 1, incarnation })
     case 'Ack': {
       const acknowledged = keyOf(requests, request)
       return acknowledged
@@ -125,4 +134,14 @@ export function fromDatagram(
     default:
       return { refused: 'no command between members' }
   }
+}
+
+function codeOf(incarnation: number): string {
+  const bytes = Buffer.alloc(4)
+  bytes.writeUInt32BE(incarnationBit + incarnation)
+  return bytes.toString('latin1')
+}
+
+function incarnationIn(result: string): number {
+  return result.length === 4 ? Math.max(0, Buffer.from(result, 'latin1').readUInt32BE() - incarnationBit) : 0
 }

@@ -1,17 +1,23 @@
 import type { NodeId } from '../../core/machine.ts'
+import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { Assembly } from '../daemon/daemon.ts'
 import { transportService } from '../daemon/ring-services.ts'
 import type { Service } from '../daemon/service.ts'
-import { every } from '../host/clock.ts'
-import { rateLimitedWarn } from '../host/rate-limit.ts'
+import { type Clock, every } from '../host/clock.ts'
+import { rateLimitedWarn, type Warn } from '../host/rate-limit.ts'
 import type { Codec } from '../ring/codec.ts'
 import type { Datagrams } from '../ring/datagrams.ts'
 import { createOutlet, endpoint } from '../ring/sockets.ts'
 import type { TlsSettings } from '../ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../ring/udp.ts'
+import { type OfTicket, ticketCodec } from './codec.ts'
 import { causeOf, claimedSender, faultOf } from './wire.ts'
 
-interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port' | 'addresses' | 'codec' | 'deliver'> {
+export interface NetworkOptions extends Pick<UdpOptions, 'self' | 'port'> {
+  readonly conf: BoothConf
+  /** The key of `authfile`. */
+  readonly key?: Uint8Array | undefined
+  readonly deliver: (from: NodeId, message: OfTicket) => void
   /** Without it, members use booth's UDP transport. */
   readonly tls?: TlsSettings
 }
@@ -36,7 +42,14 @@ export interface PeerTraffic {
   lastReceived: number
 }
 
+const noTraffic: PeerTraffic = { sent: 0, received: 0, malformed: 0, unauthenticated: 0, invalid: 0, lastReceived: 0 }
+
 export interface Network {
+  /** The members of booth.conf, and those that a ticket still counts or already counts. */
+  readonly addresses: ReadonlyMap<NodeId, string>
+  readonly configure: (conf: BoothConf) => void
+  /** Sets the members with which a ticket exchanges messages. */
+  readonly contact: (ticket: string, addresses: ReadonlyMap<NodeId, string>) => void
   readonly transport: Transport
   readonly traffic: ReadonlyMap<NodeId, Readonly<PeerTraffic>>
   /** Available only over TLS, since a CIB contains passwords. */
@@ -45,23 +58,94 @@ export interface Network {
 
 /** Connects a member to the others, and logs the reasons for dropped messages. */
 export async function openNetwork(daemon: Assembly, options: NetworkOptions): Promise<Network> {
-  const none = { sent: 0, received: 0, malformed: 0, unauthenticated: 0, invalid: 0, lastReceived: 0 }
-  const traffic = new Map([...options.addresses.keys()].map(id => [id, { ...none }]))
-  const udp: UdpOptions = { ...options, blockUnlisted: true, codec: countingCodec(options, traffic, daemon) }
-  const network = options.tls
-    ? await overTls(udp, options.tls, daemon)
-    : { transport: await daemon.system.openUdp(udp) }
-  daemon.serve([transportService(network.transport, daemon.log), clockSteps(daemon)])
+  const { self, port, tls, key } = options
+  const { clock } = daemon.system
+  let { conf } = options
+  const contacts = new Map<string, ReadonlyMap<NodeId, string>>()
+  const [addresses, names] = [new Map<NodeId, string>(), new Map<NodeId, string>()]
+  const traffic = new Map<NodeId, PeerTraffic>()
+  const warn = rateLimitedWarn(text => daemon.log('dropped', text, 'warning'), clock)
+  const codec = ticketCodec({
+    ...conf,
+    members: addresses,
+    tickets: { has: name => conf.tickets.some(one => one.name === name) },
+    // TLS needs neither booth's MAC nor its timestamps, which depend on the system clock.
+    ...(key && !tls && { key }),
+    now: clock.wall,
+    steady: clock.now,
+  })
+
+  const wanted = (): Map<NodeId, string> =>
+    new Map([
+      ...conf.members.map(one => [one.id, one.ip] as [NodeId, string]),
+      ...[...contacts.values()].flatMap(one => [...one]),
+    ])
+
+  function addWanted(): void {
+    for (const one of conf.members) names.set(one.id as NodeId, one.address)
+    for (const [id, address] of wanted()) {
+      addresses.set(id, address)
+      if (!traffic.has(id)) traffic.set(id, { ...noTraffic })
+    }
+  }
+
+  function dropUnwanted(): void {
+    const kept = wanted()
+    for (const all of [addresses, names, traffic]) for (const id of all.keys()) if (!kept.has(id)) all.delete(id)
+    transport.readdress(new Map(addresses))
+  }
+
+  function readdress(): void {
+    addWanted()
+    transport.readdress(new Map(addresses))
+    // The current step still tells a member that it has been removed.
+    if (addresses.size > wanted().size) clock.soon(dropUnwanted)
+  }
+
+  addWanted()
+  const udp: UdpOptions = {
+    self,
+    port,
+    addresses: new Map(addresses),
+    blockUnlisted: true,
+    codec: countingCodec(codec, { addresses, traffic }, clock, warn),
+    deliver: (from, message) => options.deliver(from, message as OfTicket),
+    watch: (source, arrival) => {
+      if (arrival === 'unlisted address')
+        warn(arrival, `dropped a message from ${source}, which is not a member in ${conf.file}`)
+    },
+  }
+  const opened = tls ? await overTls(udp, { ...tls, names }, daemon) : { transport: await daemon.system.openUdp(udp) }
+  const { transport } = opened
+  daemon.serve([transportService(transport, daemon.log), clockSteps(daemon)])
   const send: Transport['send'] = (to, message) => {
     const peer = traffic.get(to)
     if (peer) peer.sent++
-    network.transport.send(to, message)
+    transport.send(to, message)
   }
-  return { ...network, traffic, transport: { ...network.transport, send } }
+  return {
+    ...opened,
+    addresses,
+    traffic,
+    transport: { ...transport, send },
+    configure: now => {
+      conf = now
+      readdress()
+    },
+    contact: (ticket, its) => {
+      contacts.set(ticket, its)
+      readdress()
+    },
+  }
 }
 
-async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly): Promise<Omit<Network, 'traffic'>> {
-  const { self, addresses } = options
+async function overTls(
+  options: UdpOptions,
+  tls: TlsSettings,
+  daemon: Assembly,
+): Promise<Pick<Network, 'transport' | 'configuration'>> {
+  const { self } = options
+  let { addresses } = options
   const outlet = createOutlet()
   const receivers: { ticket?: Receive; configuration?: Receive } = {}
   const links = await daemon.system.openLinks({
@@ -81,19 +165,25 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
     },
     close: () => links.close(),
   }
-  const end = endpoint({ datagrams }, addresses)
+  let end = endpoint({ datagrams }, addresses)
   // This drops a message whose sender is not the member of the certificate.
   const transport = udpuOver(end, outlet, { ...options, soon: daemon.system.clock.soon })
   datagrams.listen((bytes, source) => transport.arrive(transport.accept(bytes, source), source))
-  const others = [...addresses].filter(([id]) => id !== self)
+  const others = (): [NodeId, string][] => [...addresses].filter(([id]) => id !== self)
   daemon.serve([
     {
       reload: async () => links.reload(),
-      status: () => ({ tls: others.map(([id, address]) => ({ address, connected: links.connected(id) })) }),
+      status: () => ({ tls: others().map(([id, address]) => ({ address, connected: links.connected(id) })) }),
     },
   ])
+  const readdress: Transport['readdress'] = now => {
+    addresses = now
+    end = endpoint(end, now)
+    transport.readdress(now)
+    links.readdress(now)
+  }
   return {
-    transport,
+    transport: { ...transport, readdress },
     configuration: {
       send: (to, bytes) => links.send(to, 'configuration', bytes),
       connected: links.connected.bind(links),
@@ -105,12 +195,11 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
 }
 
 function countingCodec(
-  { codec, addresses }: NetworkOptions,
-  traffic: Map<NodeId, PeerTraffic>,
-  daemon: Assembly,
+  codec: Codec,
+  { addresses, traffic }: Pick<Network, 'addresses'> & { readonly traffic: ReadonlyMap<NodeId, PeerTraffic> },
+  clock: Clock,
+  warn: Warn,
 ): Codec {
-  const { clock } = daemon.system
-  const warn = rateLimitedWarn(text => daemon.log('dropped', text, 'warning'), clock)
   return {
     ...codec,
     decode: bytes => {

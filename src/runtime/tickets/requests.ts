@@ -35,6 +35,7 @@ export function ticketRequests(tickets: ReadonlyMap<string, Ticket>, options: Re
         return revokeAt(answer.owner, ticket).catch((error: Error) => ({ ...answer, cause: error.message }))
       }),
     'ticket-release': ({ ticket }) => automatic(ticket, one => one.release()),
+    'ticket-force-members': ({ ticket }) => on(ticket, one => one.forceMembers()),
     'ticket-bid': ({ ticket, value, failback = false }) =>
       automatic(ticket, one => {
         if (!isSite) return { result: 'NoSite' }

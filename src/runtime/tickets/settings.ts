@@ -1,3 +1,5 @@
+import type { Json } from '../../core/json.ts'
+import { decodeAgreement, encodeAgreement } from './members/statements.ts'
 import type { TicketView } from './view.ts'
 
 /** The state that a floating member stores in its cluster for its successor, as one cluster property for each ticket. */
@@ -12,6 +14,8 @@ export interface Settings {
   readonly lastOwned?: number
   /** Set for a manual ticket, whose grant must survive a restart of the cluster. */
   readonly granted?: true
+  /** The `Agreement` on the members of the registry, or null while there is none. Earlier releases leave it out. */
+  readonly members?: Json
 }
 
 export const largestBid: number = 2 ** 31 - 1
@@ -24,6 +28,7 @@ export function propertyOf(ticket: string): string {
 export function printSettings(view: TicketView): string {
   const { candidacy, manual, granted, revoked, revoking, lastOwned, owners, vacant, phase } = view
   const { bid, attributes } = candidacy
+  const { agreement } = view.members
   const settings: Settings = {
     ...(bid && { bid: { value: bid.value, failback: bid.failback } }),
     ...(attributes.size > 0 && { attributes: [...attributes] }),
@@ -33,14 +38,18 @@ export function printSettings(view: TicketView): string {
     ...(!revoked && lastOwned >= 0 && { lastOwned }),
     ...(manual && granted && { granted }),
   }
-  return JSON.stringify(settings)
+  if (agreement.version > 0) return JSON.stringify({ ...settings, members: encodeAgreement(agreement) })
+  return JSON.stringify(settings.inUse || revoked ? { ...settings, members: null } : settings)
 }
 
 /** Throws unless the text has the format of `printSettings`: guessing could grant a ticket that a bid or an attribute forbids. */
 export function readSettings(text = '{}'): Settings {
   const read: unknown = JSON.parse(text)
   if (typeof read !== 'object' || read === null || Array.isArray(read)) throw new Error('expected a JSON object')
-  const { bid, attributes, revoked, revoking, inUse, lastOwned, granted } = read as Record<keyof Settings, never>
+  const { bid, attributes, revoked, revoking, inUse, lastOwned, granted, members } = read as Record<
+    keyof Settings,
+    never
+  >
   const isCount = (value: unknown): boolean =>
     Number.isInteger(value) && Number(value) >= 0 && Number(value) <= largestBid
   const isPair = (pair: unknown): boolean =>
@@ -54,6 +63,7 @@ export function readSettings(text = '{}'): Settings {
     inUse: inUse !== undefined && inUse !== true,
     lastOwned: lastOwned !== undefined && !isCount(lastOwned),
     granted: granted !== undefined && granted !== true,
+    members: members !== undefined && members !== null && !decodeAgreement(members),
   }).find(([, is]) => is)
   if (wrong) throw new Error(`its field ${wrong[0]} is not valid`)
   return read

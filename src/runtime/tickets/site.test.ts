@@ -9,6 +9,6 @@ test('a floating member surveys again until its node has the grants of a new rin
   const cib = { survey: async () => ({ partition: null, properties: {}, ...answers.shift() }) }
   // The periodic survey never comes.
   const clock = { after: (ms, fire) => ms < 1000 && fire() }
-  await watchSite({ system: { clock }, serve: () => {} }, () => cib, true)
+  await watchSite({ system: { clock }, serve: () => {} }, () => cib, true).readInheritance()
   expect(answers).toEqual([])
 })

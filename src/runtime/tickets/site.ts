@@ -1,35 +1,35 @@
+import type { Agreement } from '../../../gen/ticket/members/lists.ts'
 import { allowsTakeOver, type ClusterSurvey, type TakeOver } from '../../../gen/ticket/site-status.ts'
-import { mapOf, rec } from '../../core/value.ts'
+import { mapOf, rec, same } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { type Clock, every } from '../host/clock.ts'
 import type { Cib, Survey } from './cib.ts'
 import { surveyMs } from './configure.ts'
+import { decodeAgreement } from './members/statements.ts'
 import { printSettings, propertyOf, readSettings, type Settings } from './settings.ts'
 import { viewOf } from './view.ts'
 
 const retryMs = 100
+const noAgreement: Agreement = rec({ version: 0, members: mapOf([]), promised: null, accepted: null })
 
 /** A member's view of its own cluster. */
 export interface Site {
+  /** A floating member takes the state of its tickets from the cluster, before it attaches them. Rejects if it cannot read that. */
+  readonly readInheritance: () => Promise<void>
+  /** For a floating member: what its predecessor knew about the members. */
+  readonly inherited: (ticket: string) => { readonly agreement: Agreement; readonly wasInUse: boolean } | undefined
   readonly attach: (ticket: string, host: ServedHost) => void
   /** Surveys the cluster now, and stores a floating member's changed settings there. Resolves with the cause if that fails. */
   readonly refresh: () => Promise<string | undefined>
 }
 
-/**
- * Surveys the cluster for the machine `SiteSurvey`, while the member needs that. A floating member takes its settings
- * from the cluster, so this rejects if it cannot read them.
- */
-export async function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): Promise<Site> {
+/** Surveys the cluster for the machine `SiteSurvey`, while the member needs that. */
+export function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): Site {
   const { clock } = daemon.system
   const hosts = new Map<string, ServedHost>()
   const survey = (): Promise<Survey> =>
     cib().survey?.() ?? Promise.reject(new Error('it is neither a Muster node nor crm_ticket beside cibadmin'))
-  const first = floating
-    ? await surveyForTakeOver(survey, clock).catch((error: Error) => {
-        throw new Error(`--floating cannot read the cluster: ${error.message}`)
-      })
-    : undefined
+  let inheritance: Survey | undefined
   let [queue, queued]: [Promise<string | undefined>, boolean] = [Promise.resolve(undefined), false]
   let failure: string | undefined
 
@@ -53,7 +53,10 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
       for (const [ticket, host] of floating ? hosts : []) {
         const [name, view] = [propertyOf(ticket), viewOf(host)]
         const text = printSettings(view)
-        if (view.candidacy.principal && text !== (found.properties[name] ?? '{}')) await cib().store?.(name, text)
+        const { agreement, inCluster } = view.members
+        if (!view.candidacy.principal) continue
+        if (text !== (found.properties[name] ?? '{}')) await cib().store?.(name, text)
+        if (!same(agreement, inCluster)) host.sendSignal(rec({ kind: 'AgreementStored', agreement }))
       }
     } catch (error) {
       if (!found) reportSurvey(undefined)
@@ -80,9 +83,27 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   ])
   return {
     refresh,
+    readInheritance: async () => {
+      if (!floating) return
+      inheritance = await surveyForTakeOver(survey, clock).catch((error: Error) => {
+        throw new Error(`--floating cannot read the cluster: ${error.message}`)
+      })
+    },
+    inherited: ticket => {
+      if (!inheritance) return undefined
+      const { members, inUse = false, revoked } = settingsIn(inheritance, ticket)
+      const wasInUse = members === undefined && (inUse || revoked !== undefined)
+      return { agreement: decodeAgreement(members) ?? noAgreement, wasInUse }
+    },
     attach: (ticket, host) => {
       hosts.set(ticket, host)
-      host.serve([{ handlerFor: kind => (kind === 'SurveyCluster' ? () => void refresh() : undefined) }])
+      host.serve([
+        {
+          handlerFor: kind => (kind === 'SurveyCluster' ? () => void refresh() : undefined),
+          close: () => hosts.delete(ticket),
+        },
+      ])
+      const first = inheritance
       if (!first) return
       const settings = settingsIn(first, ticket)
       let stored: string | undefined

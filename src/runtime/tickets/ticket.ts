@@ -1,12 +1,15 @@
 import type { RunHandler as RunSignal } from '../../../gen/ticket/candidacy.ts'
 import type { SeveralOwners } from '../../../gen/ticket/manual.ts'
+import type { MembersForced } from '../../../gen/ticket/members/signals.ts'
 import type { Answered, Declined, DrainTicket, WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
+import type { TicketConf } from '../../formats/booth/tickets.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import type { Log } from '../host/log.ts'
 import type { Cib } from './cib.ts'
 import { absenceTexts, cibCalls } from './cib-calls.ts'
+import { type MembersStatus, membersStatus } from './members/status.ts'
 import type { Site } from './site.ts'
 import { createTicketLog } from './ticket-log.ts'
 import { type TicketView, viewOf } from './view.ts'
@@ -24,6 +27,8 @@ export interface TicketOptions {
 
 interface HandlerCall {
   readonly ticket: string
+  /** A program or a folder of programs, followed by the arguments. */
+  readonly command: readonly string[]
   /** The end of the lease in seconds since 1970, or 0. */
   readonly expires: number
   readonly signal: AbortSignal
@@ -59,6 +64,7 @@ export type TicketStatus = {
   readonly awaitedSites: readonly string[]
   /** At the owner: why its cluster node cannot be reached, if that has no control socket. */
   readonly nodeDown: string | null
+  readonly members: MembersStatus | null
 }
 
 /** A `Result` or an `Obstacle` of the spec, or `Released`, `Releasing`, or `NotStored` with its `cause`. */
@@ -69,6 +75,7 @@ export interface Ticket {
   readonly grant: (immediate: boolean) => Promise<Answer>
   readonly revoke: () => Promise<Answer>
   readonly release: () => Promise<Answer>
+  readonly forceMembers: () => Promise<Answer>
   readonly setBid: (bid: Bid | undefined) => Promise<Answer>
   readonly attributes: () => ReadonlyMap<string, string>
   /** Rejects when the site has too many. */
@@ -85,7 +92,7 @@ const obstacles = ['NoBid', 'NoQuorum', 'HandlerFailed', 'PrerequisiteFailed']
 
 /** Connects the machines of one ticket to the site's CIB, to its handler and to operators. */
 export function serveTicket(
-  ticket: string,
+  { name: ticket, handler: command }: TicketConf,
   host: ServedHost,
   daemon: Assembly,
   options: TicketOptions & { readonly site: Site | undefined },
@@ -111,7 +118,7 @@ export function serveTicket(
   async function runHandler({ run }: RunSignal): Promise<void> {
     running = new AbortController()
     const expires = Math.floor((deadlineOf('expires') ?? 0) / 1000)
-    const failure = await options.handler?.({ ticket, expires, signal: running.signal })
+    const failure = await options.handler?.({ ticket, command, expires, signal: running.signal })
     ticketLog.handled(failure)
     host.sendSignal(rec({ kind: 'HandlerEnded', run, passed: failure === undefined }))
   }
@@ -126,6 +133,13 @@ export function serveTicket(
     Answered: ({ result }: Answered) =>
       answer({ result: result.kind, ...(result.kind === 'Redirect' && { owner: nameOf(result.owner) }) }),
     Declined: ({ obstacle }: Declined) => answer({ result: obstacle.kind, cause: ticketLog.obstacleText(obstacle) }),
+    MembersUnsettled: () => answer({ result: 'MembersUnsettled' }),
+    MembersForced: ({ missing }: MembersForced) =>
+      answer(
+        missing.size === 0
+          ? { result: 'Forced' }
+          : { result: 'SitesMissing', cause: missing.items.map(nameOf).join(', ') },
+      ),
     RevokeCompleted: () => answer({ result: 'Revoked' }),
     HandedOver: () => answer({ result: 'Released' }),
     SeveralOwners: ({ owners }: SeveralOwners) => ticketLog.severalOwners(owners.items),
@@ -214,10 +228,11 @@ export function serveTicket(
       bid: bid && { value: bid.value, failback: bid.failback },
       awaitedSites: unanswered.map(nameOf),
       nodeDown: phase === 'Leader' && writer.absence ? absenceTexts[writer.absence] : null,
+      members: membersStatus(current, host.node.self),
     }
   }
 
-  const granting = ['Success', 'Pending', 'Overgrant', 'NoSite', 'Revoking', ...obstacles]
+  const granting = ['Success', 'Pending', 'Overgrant', 'NoSite', 'Revoking', 'MembersUnsettled', ...obstacles]
   return {
     status,
     grant: immediate =>
@@ -231,6 +246,15 @@ export function serveTicket(
     },
     release: () =>
       sendCommand(rec({ kind: 'ReleaseTicket' }), ['Released', 'Idle', 'Redirect', 'NoTaker'], 'Releasing', revokeMs),
+    forceMembers: async () => {
+      const given = await sendCommand(
+        rec({ kind: 'ForceMembers' }),
+        ['Forced', 'SitesMissing'],
+        'More',
+        options.patience,
+      )
+      return given.result === 'Forced' ? stored() : given
+    },
     setBid: bid => set(rec({ kind: 'SetBid', bid: bid ? rec({ ...bid }) : null })),
     attributes: () => new Map(view().candidacy.attributes),
     setAttribute: async (name, value) => {

@@ -1,6 +1,7 @@
 import type { CandidacyState } from '../../../gen/ticket/candidacy.ts'
 import type { TicketWriterState } from '../../../gen/ticket/cib-writer.ts'
 import type { ManualTicketState } from '../../../gen/ticket/manual.ts'
+import type { RegistryMembersState } from '../../../gen/ticket/members/registry-members.ts'
 import type { SiteSurveyState } from '../../../gen/ticket/site-status.ts'
 import type { TicketState } from '../../../gen/ticket/ticket.ts'
 import type { NodeId } from '../../core/machine.ts'
@@ -29,17 +30,18 @@ export interface TicketView {
   readonly candidacy: CandidacyState
   readonly writer: TicketWriterState
   readonly survey: SiteSurveyState
+  readonly members: RegistryMembersState
 }
 
 /** The states of the machines, in the order of the stacks in `spec/ticket/stacks.mu`. */
-type MemberState = readonly [unknown, CandidacyState, unknown, TicketWriterState, SiteSurveyState]
+type MemberState = readonly [unknown, CandidacyState, unknown, TicketWriterState, SiteSurveyState, RegistryMembersState]
 
 export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketView {
-  const [, candidacy, , writer, survey] = state() as unknown as MemberState
+  const [, candidacy, , writer, survey, members] = state() as unknown as MemberState
   if (node.stack.machines[0]?.name === 'Ticket') {
     const ticket = state()[0] as TicketState
     const owners = ticket.leader === null ? [] : [ticket.leader]
-    return { ...ticket, manual: false, owners, unanswered: ticket.unanswered.items, candidacy, writer, survey }
+    return { ...ticket, manual: false, owners, unanswered: ticket.unanswered.items, candidacy, writer, survey, members }
   }
   const { owners, term, revoking } = state()[0] as ManualTicketState
   const granted = owners.has(node.self)
@@ -60,5 +62,6 @@ export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketVie
     candidacy,
     writer,
     survey,
+    members,
   }
 }

@@ -131,6 +131,39 @@ export function decodeDatagram(
   return { message: { ...header, ticket, leader: word(0), term: word(1), validFor: word(2) }, stamp }
 }
 
+/** A datagram of Muster's own, with a payload of any size after the ticket's name. */
+export interface Extension {
+  readonly from: number
+  readonly ticket: string
+  readonly payload: Uint8Array
+}
+
+const extensionCommand = 'Stmt'
+
+export function isExtension(bytes: Uint8Array): boolean {
+  return String.fromCharCode(...bytes.subarray(28, 32)) === extensionCommand
+}
+
+export function encodeExtension({ from, ticket, payload }: Extension, key?: Key): Buffer {
+  const name = Buffer.alloc(sizes.name)
+  name.write(ticket, 0, sizes.name - 1, 'latin1')
+  const header = { from, cmd: extensionCommand, request: '', options: payload.length, reason: '', result: '' }
+  return encodeMessage(header, Buffer.concat([name, payload]), key)
+}
+
+export function decodeExtension(
+  given: Uint8Array,
+  key?: Uint8Array,
+): { readonly message: Extension; readonly stamp: Stamp } | Refused {
+  if (given.length < sizes.header) return { refused: wrongSize }
+  const read = decodeMessage(given, sizes.name + new DataView(given.buffer, given.byteOffset).getUint32(36), key)
+  if ('refused' in read) return read
+  const { header, body, stamp } = read
+  const ticket = terminated(body, 0, sizes.name)?.toString('latin1')
+  if (ticket === undefined) return { refused: 'the name of its ticket does not end' }
+  return { message: { from: header.from, ticket, payload: body.subarray(sizes.name) }, stamp }
+}
+
 /** The bytes of a field before its NUL, if it has one. */
 export function terminated(body: Buffer, at: number, size: number): Buffer | undefined {
   const end = body.indexOf(0, at)

@@ -1,5 +1,6 @@
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import { inMaintenance, isQuorate } from './daemon-state.ts'
+import { votersAt } from './registry-files.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
 import { connected, isRunning, type Machine, memberOf, type RunningAgent, type Site, type World } from './world.ts'
@@ -44,10 +45,11 @@ export function watchAssumptions(world: World): Assumptions {
   function canRenew(site: Site): boolean {
     const member = memberOf(site.machines[0] as Machine)
     if (handedOver.has(member)) return true
-    return (
-      isRunning(member, 'booth') &&
-      world.machines.some(one => one.site !== site && isRunning(one, 'booth') && connected(world, member, one))
-    )
+    const voters = votersAt(world, site.machines[0] as Machine)
+    const answering = voters
+      .map(memberOf)
+      .filter(one => one.site !== site && isRunning(one, 'booth') && connected(world, member, one))
+    return isRunning(member, 'booth') && 2 * (answering.length + 1) > voters.length
   }
 
   world.observers.push({

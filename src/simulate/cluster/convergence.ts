@@ -6,6 +6,7 @@ import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
 import { isQuorate } from './daemon-state.ts'
 import type { Operator } from './operator.ts'
 import type { Oracle } from './oracle.ts'
+import { votersAt } from './registry-files.ts'
 import { faultOn, isRunning, type Machine, memberOf, type Process, violate, type World } from './world.ts'
 
 /** Feeds the monitor of `spec/ticket/properties/convergence.mu`. */
@@ -33,8 +34,8 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
     handlerFor: (process, kind) => (kind === 'Answered' ? () => void responsible.add(process) : undefined),
   })
 
-  function members(): Member[] {
-    return hosts.map(memberOf).flatMap(machine => {
+  function members(some: readonly Machine[] = hosts): Member[] {
+    return some.map(memberOf).flatMap(machine => {
       const status = isRunning(machine, 'booth') && (machine.processes.get('booth')?.daemon?.status() as MemberStatus)
       return status ? [{ machine, status: status.tickets[0] as TicketStatus }] : []
     })
@@ -52,8 +53,9 @@ export function watchConvergence(world: World, oracle: Oracle, operator: Operato
   }
 
   function hasConverged(overdue: boolean): boolean {
-    const up = members()
-    if (booth?.manual ? up.length < hosts.length : 2 * up.length <= hosts.length) return true
+    const lists = world.sites.map(site => votersAt(world, site.machines[0] as Machine))
+    const up = members(hosts.filter(one => lists.every(list => list.includes(one))))
+    if (lists.some(({ length }) => (booth?.manual ? up.length < length : 2 * up.length <= length))) return true
     const idsOf = (some: readonly Member[]) => setOf(some.map(one => one.machine.index))
     const leaders = up.map(({ status }) => status.leader)
     const addresses = booth?.conf.members.map(one => one.ip)

@@ -2,7 +2,6 @@ import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { oldestProtocol } from '../../../gen/cluster/versions.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
-import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { configureNode, machineConfigs } from '../../runtime/control/configure.ts'
 import type { Daemon, DaemonOptions } from '../../runtime/daemon/daemon.ts'
@@ -14,7 +13,6 @@ import { StoreError } from '../../runtime/host/store.ts'
 import { startLive } from '../../runtime/node/live.ts'
 import { clusterOf } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
-import { ticketNode } from '../../runtime/tickets/configure.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { nodeCib } from '../../runtime/tickets/node-cib.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
@@ -23,6 +21,7 @@ import { agentsOf } from './agents.ts'
 import { doubt, forgetDefinition } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
 import { withSeededKey } from './foreign-state.ts'
+import { fileAt, registryHosts } from './registry-files.ts'
 import { simulatedReplication } from './replication.ts'
 import { membersIn, ringOptionsOf } from './ring-options.ts'
 import { parentConfigOf, startSimulatedSatellite, withSatellites } from './satellites.ts'
@@ -230,34 +229,28 @@ function dropUnrecordedDefinitions(world: World, machine: Machine): void {
 }
 
 function boothMember(world: World, spec: Spec, machine: Machine): Start {
-  const conf = world.setup.booth?.conf as BoothConf
   const { floating: floats, tls, replicated } = world.setup.booth as NonNullable<Setup['booth']>
-  const floating = floats && machine.site !== undefined
-  const machines = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
   const listed = machine.site?.machines[0] ?? machine
-  const peers = new Map(conf.members.map(({ id }, i) => [id as NodeId, machines[i] as Machine]))
-  const addresses = new Map(conf.members.map(({ id, ip }) => [id as NodeId, ip as string]))
-  const self = conf.members[machines.indexOf(listed)]?.id as NodeId
+  const hosts = registryHosts(world)
+  const peers = new Map([...hosts].map(([host, { id }]) => [id as NodeId, host]))
+  const self = hosts.get(listed)?.id as NodeId
   const isSite = Boolean(machine.site)
-  const settings = { keeps: 'Registry', reports: isSite, watches: isSite, floating } as const
-  const nodes = new Map(conf.tickets.map(one => [one.name, nodeOrThrow(ticketNode(spec, conf, one, self, settings))]))
-  const { fractions, maxtimeskew } = conf
-  const sites = new Map([...addresses].filter(([id]) => peers.get(id)?.site))
+  const sites = new Map([...hosts].flatMap(([host, { id, ip }]) => (host.site ? [[id as NodeId, ip as string]] : [])))
+  const incarnations = machine.r.fork(2)
   return process => {
     const options = optionsOf(world, process, peers)
     return startMember({
       ...options,
       self,
-      addresses,
-      nodes,
-      fractions,
-      maxtimeskew,
-      members: new Set(peers.keys()),
+      conf: fileAt(world, listed),
+      reread: async () => ({ conf: fileAt(world, listed) }),
+      mode: { keeps: 'Registry', reports: isSite, watches: isSite, floating: floats && isSite },
+      machineOf: spec,
+      drawIncarnation: () => incarnations.between(1, 2 ** 31 - 1),
       port: 9929,
-      patience: 3000,
+      patience: () => 3000,
       registry: true,
       isSite,
-      floating,
       handler: handlerOf(world, listed, options.system.clock),
       ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
       ...(replicated &&

@@ -3,6 +3,7 @@ import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { type CibFacts, edits } from './cib.ts'
 import { drawDay, drawEpisode, type Stage } from './draw-episodes.ts'
 import { drawLifeCycle } from './draw-life-cycle.ts'
+import { drawMemberChanges } from './draw-member-changes.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
 import { drawStorageFaults } from './draw-storage.ts'
 import { drawTrouble } from './draw-trouble.ts'
@@ -53,6 +54,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   for (const site of setup.sites) faults.push(...drawStorageFaults(r.fork(20), site, duration))
   faults.push(...drawLifeCycle(r.fork(30), setup, faults, duration))
   faults.push(...drawTrouble(r.fork(50), setup, duration))
+  faults.push(...drawMemberChanges(r.fork(102), setup, duration))
   return admissible(setup, faults)
 }
 

@@ -91,6 +91,7 @@ export function drawSetup(r: Random): Setup {
   // A floating member needs a lease that outlasts its move. In a long lease, the drift of clocks adds up.
   const expire = floating ? 20 : brief && registry.chance(0.3) ? 40 : 10
   const conf = geo ? readBoothConf(boothConf({ expire, brief, handler, manual }), 'booth.conf').conf : undefined
+  const changes = geo && !manual && r.fork(102).chance(0.3)
   const upgrades = changing ? undefined : drawUpgrades(r.fork(40), sites)
   const features = Object.entries({
     'ordinary day': ordinaryDay,
@@ -104,6 +105,7 @@ export function drawSetup(r: Random): Setup {
     replicated,
     satellites,
     'changing nodes': changing,
+    'changing members': changes,
     'mixed protocols': upgrades,
   }).flatMap(([name, on]) => (on ? [name] : []))
   const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
@@ -114,7 +116,7 @@ export function drawSetup(r: Random): Setup {
     ...(satellites && { satellites }),
     ...(changing && { spares }),
     ...(upgrades && { upgrades, olderProtocol: r.fork(41).between(oldestProtocol, protocolVersion - 1) }),
-    ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated } }),
+    ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated, changes } }),
   }
 }
 

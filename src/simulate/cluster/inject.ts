@@ -4,6 +4,7 @@ import { rec } from '../../core/value.ts'
 import { doubt } from './conditions.ts'
 import { plantForeignState } from './foreign-state.ts'
 import type { Operator } from './operator.ts'
+import { editMembers } from './registry-files.ts'
 import { type Fault, faultText, triggers } from './schedule.ts'
 import { whenRunning } from './system.ts'
 import {
@@ -106,6 +107,8 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       return undefined
     case 'state-foreign':
       return void plantForeignState(world, machine, fault.action === 'twin')
+    case 'edit-members':
+      return void editMembers(world, machine, fault)
     case 'reload':
       return process && void whenRunning(process, () => void process.daemon?.reload())
     case 'move-satellites': {

@@ -24,9 +24,9 @@ export function simulatedReplication(
     replicationService(daemon, {
       machine: replica,
       self,
-      sites,
+      sites: () => sites,
       channel: configuration as ConfigurationChannel,
-      owners: new Map([...hosts].map(([ticket, host]) => [ticket, () => viewOf(host).owners[0] ?? null])),
+      owners: () => new Map([...hosts].map(([ticket, host]) => [ticket, () => viewOf(host).owners[0] ?? null])),
       cib: nodeSiteCib(controlPath(folders.node), daemon.system.ask),
       readSettings: () => new Map([['shop', { accept: true, send: 'on-change', values: [] }]]),
       folder: folders.booth,

@@ -14,6 +14,7 @@ import { createOracle } from './oracle.ts'
 import { proposeActions } from './proposals.ts'
 import { runQuorumDevice } from './quorum-device.ts'
 import { hasRecovered } from './recovery.ts'
+import { finishMemberChange } from './registry-files.ts'
 import { checkRestartHolds } from './replication.ts'
 import { watchExecutors, watchNotifications, watchQuorum } from './rules.ts'
 import { runSatelliteClients } from './satellite-clients.ts'
@@ -105,6 +106,7 @@ export async function runSchedule(
     )
     left += Math.max(0, ...agentTimeouts)
     const isOver = (): boolean =>
+      finishMemberChange(world, left <= 0) &&
       hasRecovered(world, { oracle, operator, canFence }, left <= 0) &&
       convergence.hasConverged(left <= 0) &&
       (left <= 0 || world.faults.size > 0 || !lifeCycle.isBusy())

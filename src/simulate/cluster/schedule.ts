@@ -40,7 +40,10 @@ export const lifeCycleKinds = [
 ] as const
 /** These kinds are drawn separately, for setups with a `troubled` resource. */
 export const troubleKinds = ['agent-missing', 'confirm-stopped'] as const
+/** These kinds are drawn separately, for tickets with a lease. */
+export const memberKinds = ['edit-members', 'late-packets'] as const
 export type Kind = (
+  | typeof memberKinds
   | typeof troubleKinds
   | typeof lifeCycleKinds
   | typeof storageKinds

@@ -19,6 +19,8 @@ export interface Setup {
     readonly manual: boolean
     /** The owner sends each change of the ticket's resources to the other site. */
     readonly replicated: boolean
+    /** There are spare arbitrators, and the schedule edits booth.conf. */
+    readonly changes?: boolean
   }
   /** The satellites attach to the first site. */
   readonly satellites?: SatellitesSetup
@@ -89,6 +91,7 @@ export interface PowerSwitch {
 export type Supply = 'left' | 'right'
 export const bothSupplies: readonly Supply[] = ['left', 'right']
 export const arbitrator = 'arbitrator'
+export const spareArbitrators: readonly string[] = ['arbitrator2', 'arbitrator3']
 export const drbdResource = 'db'
 export const memberResource = 'member'
 /** The resource that may run only at a site that does not own the ticket. */

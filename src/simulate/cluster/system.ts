@@ -1,4 +1,5 @@
 import type { Named, NodeId } from '../../core/machine.ts'
+import { memberId } from '../../formats/booth/address.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { awaitWithTimeout, type Clock } from '../../runtime/host/clock.ts'
@@ -140,12 +141,15 @@ function socketOf(
   const isDown = (at: Machine): boolean => unit === 'node' && faultOn(world, at, 'link-down')?.amount === link
   return {
     send: (bytes, address, left) => {
-      const listed = (machine.site?.rewired.get(address) ?? routes.get(address)) as Machine
+      const listed = (machine.site?.rewired.get(address) ??
+        routes.get(address) ??
+        peers.get(memberId(address))) as Machine
       const to = unit === 'booth' ? memberOf(listed) : listed
       const loss = (faultOn(world, machine, 'packet-loss') ?? faultOn(world, to, 'packet-loss'))?.amount
       const lost = (loss && machine.r.chance(loss / 100)) || isDown(machine) || isDown(to)
       const datagram = { kind: 'Datagram', unit, link, source, bytes } as Datagram
       if (process.alive && !lost) world.net.send(machine.index, to.index, datagram)
+      if (process.alive && unit === 'booth') repeatLater(world, machine, listed, datagram)
       left(null)
     },
     listen: receive =>
@@ -154,6 +158,14 @@ function socketOf(
       }),
     close: async () => void process.receivers.delete(link),
   }
+}
+
+/** A copy of a member's datagram arrives up to a minute late, also across restarts of either end. */
+function repeatLater(world: World, from: Machine, to: Machine, datagram: Datagram): void {
+  const isLate = (): boolean => faultOn(world, from, 'late-packets') !== undefined
+  if (!isLate() || from.r.chance(0.5)) return
+  const at = world.clock.now() + from.r.between(0, from.r.pick([5000, 60_000]))
+  world.clock.at(at, () => isLate() && world.net.send(from.index, memberOf(to).index, datagram))
 }
 
 function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>, options: UdpOptions): Transport {
@@ -188,6 +200,7 @@ function linksOver(openUdp: System['openUdp']): OpenLinks {
     return {
       send: (to, channel, bytes) => udp.send(to, frameOf(Buffer.concat([Buffer.of(channels.indexOf(channel)), bytes]))),
       connected: () => true,
+      readdress: udp.readdress,
       reload: () => undefined,
       close: udp.close,
     }

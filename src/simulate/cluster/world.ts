@@ -9,10 +9,21 @@ import { roughLinks, type SimNet, simNet } from '../sim-net.ts'
 import type { CibFacts } from './cib.ts'
 import { createDisk, type Disk } from './disk.ts'
 import type { Fault, Kind, Unit } from './schedule.ts'
-import { arbitrator, firstSatellite, namesIn, type Setup, type SiteSetup, type Supply, satelliteName } from './setup.ts'
+import {
+  arbitrator,
+  firstSatellite,
+  namesIn,
+  type Setup,
+  type SiteSetup,
+  type Supply,
+  satelliteName,
+  spareArbitrators,
+} from './setup.ts'
 
 /** The true state of the simulated machines in one run, as opposed to the state that the daemons believe them to have. */
 export interface World {
+  /** The booth.conf of the last edit. */
+  wantedBoothFile?: string
   readonly setup: Setup
   readonly clock: SimClock
   readonly net: SimNet
@@ -91,6 +102,8 @@ export interface Machine {
   busyAt: number
   /** When a daemon last continued after SIGSTOP. */
   resumedAt: number
+  /** The name of its booth.conf in `registryFiles`, once an operator has edited it. */
+  boothFile?: string
 }
 
 /** The sbd daemon of one machine, and its slot on the shared disk, with the timing of `spec/cluster/models/sbd.mu`. */
@@ -265,6 +278,7 @@ export function createWorld(
     spare.retired = true
   }
   if (setup.booth) add(arbitrator, undefined, 0, ['booth'])
+  for (const name of setup.booth?.changes ? spareArbitrators : []) add(name, undefined, 0, ['booth'])
   for (let i = 0; i < count; i++)
     add(satelliteName(i), i < remotes ? sites[0] : undefined, firstSatellite + i, ['node'], satellites)
   return world

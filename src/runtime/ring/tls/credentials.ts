@@ -12,6 +12,8 @@ export interface Credentials {
   readonly context: SecureContextOptions
   readonly certificate: X509Certificate
   readonly file: string
+  /** The fingerprints of the CAs. */
+  readonly authorities: readonly string[]
 }
 
 /** Throws, with file and cause, unless the folder has a key and a certificate of this member from one of its CAs. */
@@ -38,7 +40,13 @@ export function readCredentials(options: Members & Pick<LinkOptions, 'folder' | 
     )
   // A resumed session would skip the check of the certificate.
   const secureOptions = constants.SSL_OP_NO_TICKET
-  return { certificate, file, context: { ca: ca.pem, cert: pem, key: key.pem, minVersion: 'TLSv1.3', secureOptions } }
+  const authorities = ca.parsed.map(one => one.fingerprint256)
+  return {
+    certificate,
+    file,
+    authorities,
+    context: { ca: ca.pem, cert: pem, key: key.pem, minVersion: 'TLSv1.3', secureOptions },
+  }
 }
 
 /** The reason why the certificate is not valid at this time, if there is one. */

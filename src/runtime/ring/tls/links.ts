@@ -32,7 +32,9 @@ export interface Links {
   /** Sends to every connected process of that member. It never blocks, and never calls back synchronously. */
   readonly send: (to: NodeId, channel: Channel, bytes: Uint8Array) => void
   readonly connected: (member: NodeId) => boolean
-  /** Reads the certificates again, for new connections. Returns the reason if it keeps the old ones. */
+  /** Replaces the members: connects to the new ones, and disconnects the others. */
+  readonly readdress: (addresses: LinkOptions['addresses']) => void
+  /** Reads the certificates again. If a CA is gone, all members have to reconnect. Returns the reason if it keeps the old ones. */
   readonly reload: () => string | undefined
   readonly close: () => Promise<void>
 }

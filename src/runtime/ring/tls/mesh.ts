@@ -27,7 +27,7 @@ export async function openMesh(options: LinkOptions, clock: Clock): Promise<Link
 }
 
 class Mesh implements Links {
-  readonly #options: LinkOptions
+  #options: LinkOptions
   readonly #clock: Clock
   readonly #warn: Warn
   readonly #server: Server
@@ -37,6 +37,10 @@ class Mesh implements Links {
   readonly #connections = new Set<Connection>()
   readonly #waiting = new Map<NodeId, { readonly since: number; readonly bytes: Uint8Array }[]>()
   readonly #timers = new Map<string, () => void>()
+  /** The members to which a connection is open, being opened or due. */
+  readonly #dialled = new Set<NodeId>()
+  /** The addresses of present and former members, for the log. */
+  readonly #known = new Map<NodeId, string>()
   #credentials: Credentials
   #lastExpiryWarning: { readonly text: string; readonly at: number } | undefined
   #closed = false
@@ -58,23 +62,32 @@ class Mesh implements Links {
   async start(): Promise<void> {
     const { self, addresses, beat } = this.#options
     const server = this.#server
-    const maxSockets = spareSockets + maxPerMember * (addresses.size - 1)
-    server.maxConnections = maxSockets
     server.on('connection', socket => this.#track(socket as Socket))
-    server.on('drop', () => this.#warn('full', `refused a connection: ${maxSockets} are open`))
+    server.on('drop', () => this.#warn('full', `refused a connection: ${server.maxConnections} are open`))
     server.on('tlsClientError', (error, socket) => {
       if (!this.#closed)
         this.#warn('handshake', `TLS handshake with ${socket.remoteAddress ?? 'a client'} failed: ${causeOf(error)}`)
       socket.destroy()
     })
-    await this.#listen(this.#addressOf(self))
+    await this.#listen(addresses.get(self) as string)
     server.on('error', error => this.#warn('socket', error.message))
     this.#timers.set(
       'beat',
       every(this.#clock, beat, () => this.#beat()),
     )
     this.#warnOfExpiry()
-    for (const member of addresses.keys()) if (member !== self) this.#dial(member, 0)
+    this.readdress(addresses)
+  }
+
+  readdress(addresses: LinkOptions['addresses']): void {
+    if (this.#closed) return
+    this.#options = { ...this.#options, addresses }
+    this.#server.maxConnections = spareSockets + maxPerMember * (addresses.size - 1)
+    for (const { member, socket } of this.#connections) if (!addresses.has(member)) socket.destroySoon()
+    for (const [member, address] of addresses) {
+      this.#known.set(member, address)
+      if (member !== this.#options.self && !this.#dialled.has(member)) this.#dial(member, 0)
+    }
   }
 
   send(to: NodeId, channel: Channel, bytes: Uint8Array): void {
@@ -98,7 +111,9 @@ class Mesh implements Links {
       const stale = validityError(read.certificate, this.#clock.wall())
       if (stale) throw new Error(`${read.file} ${stale}`)
       this.#server.setSecureContext(read.context)
+      const distrusts = this.#credentials.authorities.some(one => !read.authorities.includes(one))
       this.#credentials = read
+      if (distrusts) this.#reconnect()
       this.#options.log(`reloaded ${read.file}, valid until ${read.certificate.validTo}`)
       return undefined
     } catch (error) {
@@ -117,6 +132,12 @@ class Mesh implements Links {
     await unbound
   }
 
+  /** A certificate is checked only in the handshake, so open connections and handshakes may rest on a CA that is gone. */
+  #reconnect(): void {
+    for (const { socket } of this.#connections) socket.destroy(new Error('a CA was removed from ca.pem'))
+    for (const socket of this.#sockets) socket.destroy()
+  }
+
   async #listen(host: string): Promise<void> {
     const { port } = this.#options
     await once(this.#server.listen({ host, port, exclusive: true }), 'listening').catch((error: Error) => {
@@ -125,6 +146,11 @@ class Mesh implements Links {
   }
 
   #dial(member: NodeId, failures: number): void {
+    if (!this.#options.addresses.has(member)) {
+      this.#dialled.delete(member)
+      return
+    }
+    this.#dialled.add(member)
     const host = this.#addressOf(member)
     const { port, beat } = this.#options
     const checks = { rejectUnauthorized: false, checkServerIdentity: (): undefined => undefined }
@@ -173,7 +199,7 @@ class Mesh implements Links {
     socket.once('close', () => this.#lost(connection, cause))
     connection.start(this.#process, {
       greeted: () => this.#greeted(member),
-      receive: (channel, bytes) => this.#options.receive(member, channel, bytes),
+      receive: (channel, bytes) => this.#options.addresses.has(member) && this.#options.receive(member, channel, bytes),
     })
     return connection
   }
@@ -187,7 +213,7 @@ class Mesh implements Links {
   #lost(connection: Connection, cause: string): void {
     const { member, process } = connection
     this.#connections.delete(connection)
-    if (this.#closed) return
+    if (this.#closed || !this.#options.addresses.has(member)) return
     if (process === undefined)
       this.#warn(`greeting ${member}`, `${this.#addressOf(member)} did not accept this member, see its log: ${cause}`)
     else if (!this.connected(member))
@@ -221,7 +247,7 @@ class Mesh implements Links {
   }
 
   #addressOf(member: NodeId): string {
-    return this.#options.addresses.get(member) as string
+    return this.#known.get(member) as string
   }
 }
 

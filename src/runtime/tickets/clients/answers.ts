@@ -16,7 +16,7 @@ export interface Peer {
 
 export interface AnswerOptions extends Pick<Network, 'traffic'> {
   readonly self: NodeId
-  readonly members: readonly Peer[]
+  readonly members: () => readonly Peer[]
   readonly tickets: ReadonlyMap<string, Ticket>
   readonly clock: Clock
   readonly log: (text: string) => void
@@ -46,7 +46,7 @@ export function createRequestHandler(
   options: AnswerOptions,
 ): (request: ClientRequest, client: Client) => Promise<void> {
   const { self, members, tickets, traffic, clock, log } = options
-  const peerAt = (ip: string | null | undefined): Peer | undefined => members.find(one => one.ip === ip)
+  const peerAt = (ip: string | null | undefined): Peer | undefined => members().find(one => one.ip === ip)
   /** The value and time of each attribute's last change through this handler, for listings. It is lost at a restart. */
   const updated = new Map<string, { readonly value: string; readonly at: number }>()
 
@@ -56,7 +56,7 @@ export function createRequestHandler(
   }
 
   function peers(): string {
-    const lines = members.map(({ id, role, address }) => {
+    const lines = members().map(({ id, role, address }) => {
       const counts = traffic.get(id)
       return id === self || !counts ? '' : peerLines(role, address, counts)
     })
@@ -82,7 +82,7 @@ export function createRequestHandler(
   /** With `wait` (-w), waits for the election to end. With `commit` (-C), a won election is followed until the grant is in the CIB. */
   async function grant(request: ClientRequest, ticket: Ticket, client: Client): Promise<Answer> {
     const answer = await announced(ticket.grant(request.immediate), client)
-    const own = members.find(one => one.id === self)?.ip
+    const own = members().find(one => one.id === self)?.ip
     if (answer.result === 'More' && request.wait) await until(() => ticket.status().leader !== null, client)
     else if (!request.commit || !['Pending', 'Success'].includes(answer.result)) return answer
     if (ticket.status().leader !== own) return { result: 'Overgrant' }

@@ -88,7 +88,7 @@ describe('the server', () => {
     }
     const service = await serveClients({
       self: 1,
-      members: [{ id: 1, role: 'site', address: ip, ip }],
+      members: () => [{ id: 1, role: 'site', address: ip, ip }],
       port,
       key,
       tls: false,

@@ -23,7 +23,7 @@ const requestMs = 5000
 /** Serves `booth` and `geostore` on the member's TCP port. A member whose port is taken runs without them. */
 export async function serveClients(options: ClientOptions): Promise<Service> {
   const { self, members, port, key, clock, log } = options
-  const host = members.find(one => one.id === self)?.ip as string
+  const host = members().find(one => one.id === self)?.ip as string
   const warn = rateLimitedWarn(log, clock)
   const authorise = createAuthoriser({ ...options, keyed: key !== undefined }, clock)
   const answer = createRequestHandler(options)
@@ -31,7 +31,7 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
 
   function originOf({ remoteAddress = '' }: Socket): Origin {
     if (remoteAddress === host || remoteAddress === '127.0.0.1' || remoteAddress === '::1') return 'local'
-    return members.some(one => one.ip === remoteAddress) ? 'member' : 'remote'
+    return members().some(one => one.ip === remoteAddress) ? 'member' : 'remote'
   }
 
   function clientOf(socket: Socket, request?: ClientRequest): Client {

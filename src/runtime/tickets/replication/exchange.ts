@@ -10,7 +10,7 @@ interface ExchangeOptions {
   readonly channel: ConfigurationChannel
   readonly clock: Clock
   readonly warn: Warn
-  readonly tickets: ReadonlySet<string>
+  readonly tickets: Pick<ReadonlySet<string>, 'has'>
   readonly nameOf: (site: NodeId) => string
   /** Does not reject. */
   readonly receive: (sender: NodeId, offer: Offer) => Promise<Response>

@@ -34,8 +34,8 @@ test('a mismatch is logged once the cluster answers, and again at a reload', asy
   const daemon = { system: { clock: { now: () => now, after } }, log: (_: string, line: string) => logged.push(line) }
   const options = {
     self: 1,
-    sites: new Map(),
-    owners: new Map(),
+    sites: () => new Map(),
+    owners: () => new Map(),
     channel: { listen: () => undefined },
     cib: { read: () => (answers ? Promise.resolve(root) : Promise.reject(new Error('no node is running'))) },
     readSettings: () => settingsOf('local a ip = new'),

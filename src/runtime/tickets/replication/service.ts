@@ -19,10 +19,10 @@ export interface ReplicationOptions {
   /** The machine `ConfigReplica`. */
   readonly machine: AnyMachine
   readonly self: NodeId
-  /** The addresses of all sites, including this one. */
-  readonly sites: ReadonlyMap<NodeId, string>
+  /** The addresses of all sites, including this one. A reload can change these and the tickets. */
+  readonly sites: () => ReadonlyMap<NodeId, string>
   /** By ticket, its owner as this member knows it. */
-  readonly owners: ReadonlyMap<string, () => NodeId | null>
+  readonly owners: () => ReadonlyMap<string, () => NodeId | null>
   readonly channel: ConfigurationChannel
   readonly cib: SiteCib | undefined
   /** Called at the start and at each reload. Throws if the file is invalid. */
@@ -42,25 +42,48 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
   const { self, sites, owners, cib, channel } = options
   const { clock } = daemon.system
   const log = (text: string): void => daemon.log('replication', text)
-  const nameOf = (site: NodeId): string => sites.get(site) ?? 'an arbitrator'
-  const others = [...sites.keys()].filter(site => site !== self)
+  const nameOf = (site: NodeId): string => sites().get(site) ?? 'an arbitrator'
+  const others = (): NodeId[] => [...sites().keys()].filter(site => site !== self)
   let all = options.readSettings()
   const settingsOf = (ticket: string): TicketSettings => all.get(ticket) ?? defaultSettings
   const localValues = (): LocalValue[] => [...all.values()].flatMap(one => one.values)
   const replicas = new Map<string, Replica>()
-  for (const [ticket, owner] of owners) {
-    const host = hostOf(ticket, daemon, options)
-    const settings = (): TicketSettings => settingsOf(ticket)
-    replicas.set(ticket, openReplica({ ticket, host, cib, owner, nameOf, settings, localValues }))
-  }
-  const tickets = new Set(replicas.keys())
-  const exchange = openExchange({ channel, clock, nameOf, tickets, receive, warn: rateLimitedWarn(log, clock) })
+  const hosts = new Map<string, ServedHost>()
+  followTickets()
+  const exchange = openExchange({
+    channel,
+    clock,
+    nameOf,
+    tickets: replicas,
+    receive,
+    warn: rateLimitedWarn(log, clock),
+  })
   /** The latest outcome of each ticket and direction. */
   const latest = new Map<string, string>()
   /** By ticket and site, the digest that need not be offered before `until`. */
   const offered = new Map<string, { readonly digest: number; readonly until: number }>()
   const nextRound = new Map<string, number>()
   let nextComparison = 0
+
+  /** Gives each ticket of the member a replica, and each replica the member's sites. */
+  function followTickets(): void {
+    const tickets = owners()
+    for (const [ticket, host] of hosts) {
+      if (tickets.has(ticket)) host.configure('ConfigReplica', { sites: setOf(sites().keys()) })
+      else {
+        for (const all of [hosts, replicas]) all.delete(ticket)
+        void host.remove()
+      }
+    }
+    for (const [ticket, owner] of tickets) {
+      if (hosts.has(ticket)) continue
+      const host = hostOf(ticket, daemon, options)
+      const settings = (): TicketSettings => settingsOf(ticket)
+      hosts.set(ticket, host)
+      replicas.set(ticket, openReplica({ ticket, host, cib, owner, nameOf, settings, localValues }))
+      daemon.startHosts()
+    }
+  }
 
   /** Compares the local values with the CIB. The member may start before its cluster, so a failed read is retried. */
   async function warnOfMismatches(): Promise<void> {
@@ -109,11 +132,11 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
 
   async function command(ticket: string, mode: Mode): Promise<ReplicationReport> {
     const replica = replicas.get(ticket)
-    if (!replica) throw new Error(`there is no such ticket; there are ${[...tickets].join(', ')}`)
+    if (!replica) throw new Error(`there is no such ticket; there are ${[...replicas.keys()].join(', ')}`)
     const copy = await replica.publish(true)
     if (typeof copy === 'string')
-      return { sites: others.map(to => ({ site: nameOf(to), outcome: copy, lines: [] })), notes: [] }
-    return { sites: await Promise.all(others.map(to => send(ticket, to, copy, mode))), notes: copy.left }
+      return { sites: others().map(to => ({ site: nameOf(to), outcome: copy, lines: [] })), notes: [] }
+    return { sites: await Promise.all(others().map(to => send(ticket, to, copy, mode))), notes: copy.left }
   }
 
   async function round(ticket: string, replica: Replica, changesOnly: boolean): Promise<void> {
@@ -123,7 +146,11 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
       const last = offered.get(`${ticket} ${to}`)
       return !changesOnly || last?.digest !== copy.digest || last.until <= clock.now()
     }
-    await Promise.all(others.filter(isDue).map(to => send(ticket, to, copy, 'plain')))
+    await Promise.all(
+      others()
+        .filter(isDue)
+        .map(to => send(ticket, to, copy, 'plain')),
+    )
   }
 
   const cancel = every(clock, tickMs, () => {
@@ -131,7 +158,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
     for (const [ticket, replica] of replicas) {
       const { send: when } = settingsOf(ticket)
       // The machine would refuse too; this spares the other sites reading their CIB.
-      if (when === 'manual' || owners.get(ticket)?.() !== self || (nextRound.get(ticket) ?? 0) > clock.now()) continue
+      if (when === 'manual' || owners().get(ticket)?.() !== self || (nextRound.get(ticket) ?? 0) > clock.now()) continue
       nextRound.set(ticket, Number.POSITIVE_INFINITY)
       round(ticket, replica, when === 'on-change')
         .catch((error: Error) => logOutcome(`${ticket}: replication`, failed(error.message)))
@@ -149,6 +176,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
     status: () => (latest.size > 0 ? { replication: [...latest].map(parts => parts.join(': ')) } : undefined),
     reload: async () => {
       try {
+        followTickets()
         all = options.readSettings()
         offered.clear()
         void warnOfMismatches()
@@ -176,7 +204,7 @@ async function published(replica: Replica, commanded: boolean): Promise<Publicat
 
 function hostOf(ticket: string, daemon: Assembly, options: ReplicationOptions): ServedHost {
   const { machine, self, sites, folder, trace, nonce = randomBytes(8).toString('hex') } = options
-  const made = machine.configure(self, { sites: setOf(sites.keys()), nonce })
+  const made = machine.configure(self, { sites: setOf(sites().keys()), nonce })
   if ('refused' in made) throw new Error(made.refused.join('; '))
   const node = { stack: { name: 'Replicas', machines: [machine] }, self, contexts: [{ self, config: made.config }] }
   // No ticket has a dot in its name.

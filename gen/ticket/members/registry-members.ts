@@ -1,0 +1,982 @@
+// Written by `npm run gen` from spec/ticket/members/registry-members.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import {
+  alter,
+  concat,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  given,
+  has,
+  intersect,
+  keepKeys,
+  keepPairs,
+  keysOf,
+  mapValues,
+  meets,
+  merge,
+  only,
+  pairs,
+  put,
+  size,
+  subset,
+  union,
+  without,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Agreement,
+  AgreementShape,
+  type Ballot,
+  type MemberSettings,
+  MemberSettingsShape,
+  type Seat,
+  type Statement,
+  StatementShape,
+  agreesOnList,
+  awaitedFor,
+  firstVersion,
+  hasSameList,
+  highest,
+  isRelated,
+  nextList,
+  noVersion,
+  ownersOf,
+  sitesOf,
+  tentativeVersion,
+} from '../../ticket/members/lists.ts'
+import {
+  type AskStatement,
+  AskStatementShape,
+  type Challenge,
+  ChallengeShape,
+  type MemberStatement,
+  MemberStatementShape,
+} from '../../ticket/members/messages.ts'
+import {
+  type AgreementStored,
+  AgreementStoredShape,
+  type Basis,
+  type CheckLease,
+  CheckLeaseShape,
+  type ContactsChanged,
+  ContactsChangedShape,
+  type Electorate,
+  type ElectorateChanged,
+  ElectorateChangedShape,
+  ElectorateShape,
+  type ForceMembers,
+  ForceMembersShape,
+  type KnownPeer,
+  type LeaseChecked,
+  LeaseCheckedShape,
+  type LeaseFacts,
+  type MemberStarted,
+  MemberStartedShape,
+  type MembersForced,
+  MembersForcedShape,
+  type SettingsReloaded,
+  SettingsReloadedShape,
+} from '../../ticket/members/signals.ts'
+import {
+  type Elected,
+  ElectedShape,
+  type Heartbeat,
+  HeartbeatShape,
+  type MyIndex,
+  MyIndexShape,
+  type Standing,
+  StandingShape,
+} from '../../ticket/messages.ts'
+
+/**
+ * Decides who the members of a registry are, and compares their settings.
+ *
+ * Votes are counted by a list that the members have agreed on and stored, not by booth.conf. An edited file only says which list is
+ * wanted. Once all members of that file have it, the list moves there by one voter at a time (`nextList`), and Paxos among the
+ * members of each list chooses its successor. Three rules keep the majorities of any two leases overlapping:
+ *
+ * 1. A step begins only when every remaining site has the list in force, and no lease from an earlier one. All leases thus come from
+ * two consecutive lists, whose majorities meet.
+ * 2. A site that leaves need not answer. Instead, a member accepts its removal only while it has promised it nothing, and promises it
+ * nothing afterwards.
+ * 3. A member without a stored list takes that of any member that it hears. No member acknowledges a site with an earlier list.
+ *
+ * Each member sends its whole `Statement` whenever that changes, and repeats it. A statement stays true of the past, so late and lost
+ * ones do no harm. In booth's protocol, and for manual tickets, members only compare their settings.
+ *
+ * The parts are `ticket/members/sessions`, which exchanges the statements, and `ticket/members/ballots`, which chooses the next list.
+ * `ticket/models/members` checks `oneListPerVersion`, `ownerIsListed` and `oneOwner`.
+ */
+
+const file = 'spec/ticket/members/registry-members.mu'
+const { delay, int, max, valueAt } = partialOps(file)
+
+const restate$ = maker<Named>('kind')
+const Agreement$ = maker<Agreement>('version', 'members', 'promised', 'accepted')
+const MemberSettings$ = maker<MemberSettings>(
+  'members',
+  'expire',
+  'acquireAfter',
+  'tickets',
+  'registry',
+  'manual',
+  'fractions',
+)
+const MembersForced$ = maker<MembersForced>('kind', 'missing')
+const ElectorateChanged$ = maker<ElectorateChanged>('kind', 'electorate')
+const CheckLease$ = maker<CheckLease>('kind')
+const LeaseFacts$ = maker<LeaseFacts>('promisee', 'blank', 'ownedTerm', 'version')
+const ContactsChanged$ = maker<ContactsChanged>('kind', 'addresses')
+const MemberStatement$ = maker<MemberStatement>('kind', 'statement', 'challenge', 'echo', 'asks')
+const AskStatement$ = maker<AskStatement>('kind')
+const Ballot$ = maker<Ballot>('number', 'members')
+const Statement$ = maker<Statement>('settings', 'agreement', 'stored', 'settled', 'ownedTerm')
+const Electorate$ = maker<Electorate>('version', 'voters', 'sites', 'candidates', 'basis', 'incarnation', 'peers')
+const KnownPeer$ = maker<KnownPeer>('incarnation', 'hasList', 'expire', 'acquireAfter', 'hasOtherUnit', 'ownedTerm')
+const Challenge$ = maker<Challenge>('incarnation', 'count')
+
+export interface RegistryMembersConfig {
+  /** The interval between statements while one is awaited, and otherwise. */
+  readonly busyInterval: number
+  readonly idleInterval: number
+  /** Whether the member floats, and keeps its agreement in its site's cluster. */
+  readonly storesInCluster: boolean
+}
+
+export interface RegistryMembersState {
+  readonly agreement: Agreement
+  /** It has no members before `MemberStarted`. */
+  readonly settings: MemberSettings
+  readonly inCluster: Agreement | null
+  readonly actsForSite: boolean
+  /** What the other members, `Ticket` and the host were last told. */
+  readonly stated: Statement | null
+  readonly published: Electorate | null
+  readonly contacts: SortedMap<NodeId, string>
+  /** The incarnations of this member, and of the peers that have a session. */
+  readonly ownProcess: number
+  readonly processes: SortedMap<NodeId, number>
+  readonly statements: SortedMap<NodeId, Statement>
+  /** The count of the current challenge to each peer, and the latest challenge from each. */
+  readonly sessions: SortedMap<NodeId, number>
+  readonly echoes: SortedMap<NodeId, Challenge>
+  /** The peers that answer, but make no statement: boothd, or an earlier release. */
+  readonly unversioned: SortedSet<NodeId>
+  /** Within a step: the peers that wait for a statement, and those whose own is wanted. */
+  readonly owed: SortedSet<NodeId>
+  readonly polled: SortedSet<NodeId>
+  readonly isBusy: boolean
+  /**
+   * A member begins at most one ballot between two repeats of its statement, so that rival proposers do not flood the network.
+   */
+  readonly mayPropose: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type RegistryMembersGiven = Given<RegistryMembersConfig>
+type RegistryMembersReading = Reading<RegistryMembersConfig, RegistryMembersState>
+type RegistryMembersWork = Work<RegistryMembersConfig, RegistryMembersState>
+
+const restate: Named = restate$({ kind: 'restate' })
+
+/** The state before `start`. */
+function fresh({ config }: RegistryMembersGiven): RegistryMembersState {
+  return {
+    agreement: Agreement$({ version: noVersion, members: emptyMap<NodeId, Seat>(), promised: null, accepted: null }),
+    settings: MemberSettings$({
+      members: emptyMap<NodeId, Seat>(),
+      expire: 0,
+      acquireAfter: 0,
+      tickets: 0,
+      registry: true,
+      manual: false,
+      fractions: false,
+    }),
+    inCluster: null,
+    actsForSite: !config.storesInCluster,
+    stated: null,
+    published: null,
+    contacts: emptyMap<NodeId, string>(),
+    ownProcess: 0,
+    processes: emptyMap<NodeId, number>(),
+    statements: emptyMap<NodeId, Statement>(),
+    sessions: emptyMap<NodeId, number>(),
+    echoes: emptyMap<NodeId, Challenge>(),
+    unversioned: emptySet<NodeId>(),
+    owed: emptySet<NodeId>(),
+    polled: emptySet<NodeId>(),
+    isBusy: false,
+    mayPropose: true,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: RegistryMembersState): Open<RegistryMembersState> {
+  return {
+    agreement: state.agreement,
+    settings: state.settings,
+    inCluster: state.inCluster,
+    actsForSite: state.actsForSite,
+    stated: state.stated,
+    published: state.published,
+    contacts: state.contacts,
+    ownProcess: state.ownProcess,
+    processes: state.processes,
+    statements: state.statements,
+    sessions: state.sessions,
+    echoes: state.echoes,
+    unversioned: state.unversioned,
+    owed: state.owed,
+    polled: state.polled,
+    isBusy: state.isBusy,
+    mayPropose: state.mayPropose,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<RegistryMembersWork> {
+  return match<string, Reaction<RegistryMembersWork>>(name)
+    .with('start', () => () => {})
+    .with('MemberStarted', () => (x, { body }) => onMemberStarted(x, body as MemberStarted))
+    .with('SettingsReloaded', () => (x, { body }) => onSettingsReloaded(x, body as SettingsReloaded))
+    .with('AgreementStored', () => (x, { body }) => onAgreementStored(x, body as AgreementStored))
+    .with('Standing', () => (x, { body }) => onStanding(x, body as Standing))
+    .with('Elected', () => x => onElected(x))
+    .with('ForceMembers', () => x => onForceMembers(x))
+    .with('LeaseChecked', () => (x, { body }) => onLeaseChecked(x, body as LeaseChecked))
+    .with('AskStatement', () => (x, { from }) => onAskStatement(x, from))
+    .with('MemberStatement', () => (x, { body, from }) => onMemberStatement(x, body as MemberStatement, from))
+    .with('MyIndex', () => (x, { body, from }) => onMyIndex(x, body as MyIndex, from))
+    .with('Heartbeat', () => (x, { body, from }) => onHeartbeat(x, body as Heartbeat, from))
+    .with('restate', () => x => onRestate(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/members/registry-members.mu:60 */
+function onMemberStarted(
+  x: RegistryMembersWork,
+  { settings: given2, incarnation, restored, wasInUse, sibling }: MemberStarted,
+): void {
+  const { config, state } = x
+  state.settings = x.wrote(41, given2)
+  state.ownProcess = x.wrote(42, incarnation)
+  state.agreement = x.wrote(43, restored ?? state.agreement)
+  if (x.asked(44, config.storesInCluster)) {
+    state.inCluster = x.wrote(45, restored)
+  }
+  if (x.asked(46, wasInUse)) {
+    found(x, firstVersion, state.settings.members)
+  }
+  if (sibling !== null) {
+    found(x, tentativeVersion, sibling)
+  } else {}
+  review(x)
+}
+
+/** spec/ticket/members/registry-members.mu:69 */
+function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: SettingsReloaded): void {
+  const { state } = x
+  state.settings = x.wrote(47, given2)
+  state.mayPropose = x.wrote(48, true)
+  review(x)
+}
+
+/** spec/ticket/members/registry-members.mu:74 */
+function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: AgreementStored): void {
+  const { state } = x
+  state.inCluster = x.wrote(49, stored)
+  review(x)
+}
+
+/** spec/ticket/members/registry-members.mu:78 */
+function onStanding(x: RegistryMembersWork, { principal }: Standing): void {
+  const { state } = x
+  if (!x.asked(50, principal !== state.actsForSite)) return x.refuse(50) // nothing has changed
+  state.actsForSite = x.wrote(51, principal)
+  state.polled = x.wrote(52, keysOf(state.contacts))
+  review(x)
+}
+
+/** spec/ticket/members/registry-members.mu:84 */
+function onElected(x: RegistryMembersWork): void {
+  const { state } = x
+  found(x, tentativeVersion, state.settings.members)
+  review(x)
+}
+
+/**
+ * The version skips one, which the absent members may have chosen.
+ * (spec/ticket/members/registry-members.mu:90)
+ */
+function onForceMembers(x: RegistryMembersWork): void {
+  const { state } = x
+  const missing = without(without(sitesOf(state.settings.members), sharingFile(x)), state.unversioned)
+  const isDue = agreesOnList(state.settings) &&
+    (!same(state.agreement.members, state.settings.members) ||
+      state.statements.values.some(it => !same(it.agreement.members, state.settings.members)))
+  if (x.asked(53, isDue && size(missing) === 0)) {
+    adopt(
+      x,
+      int(
+        max(
+          concat(
+            List.of<number>(state.agreement.version),
+            new List<number>(state.statements.values.map(it2 => it2.agreement.version)),
+          ),
+          '98:13',
+        ) +
+          2,
+        '98:13',
+      ),
+      state.settings.members,
+    )
+  }
+  x.emit(MembersForced$({ kind: 'MembersForced', missing: isDue ? missing : emptySet<NodeId>() }))
+  review(x)
+}
+
+/** spec/ticket/members/registry-members.mu:123 */
+function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
+  const { state } = x
+  learnList(x)
+  if (x.asked(54, isAgreed(x) && state.actsForSite)) {
+    takePartInBallot(x, facts)
+  }
+  publish(x, facts)
+  // nothing has changed for the election
+  if (!x.asked(55, !same(state.published, electorateNow(x)))) return x.refuse(55)
+  state.published = x.wrote(56, electorateNow(x))
+  x.emit(ElectorateChanged$({ kind: 'ElectorateChanged', electorate: electorateNow(x) }))
+}
+
+/** spec/ticket/members/sessions.mu:28 */
+function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(57, has(keysOf(state.contacts), peer))) return x.refuse(57) // the sender is no member
+  state.owed = x.wrote(58, union(state.owed, setOf<NodeId>([peer])))
+  askPeer(x, peer)
+}
+
+/** spec/ticket/members/sessions.mu:34 */
+function onMemberStatement(
+  x: RegistryMembersWork,
+  { statement, challenge, echo, asks }: MemberStatement,
+  peer: NodeId,
+): void {
+  const { self, state } = x
+  // the sender is no other member
+  if (!x.asked(59, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(59)
+  state.echoes = x.wrote(60, put(state.echoes, peer, challenge))
+  const isKnown = get(state.processes, peer) === challenge.incarnation
+  const isFresh: boolean = echo !== null
+    ? same(echo, challengeTo(x, peer)) || isKnown && echo.incarnation === state.ownProcess
+    : false
+  if (x.asked(61, !isFresh)) {
+    state.polled = x.wrote(62, union(state.polled, setOf<NodeId>([peer])))
+  } else if (x.asked(
+    63,
+    !isKnown ||
+      statement.agreement.version >=
+        valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:42:61').agreement.version,
+  )) {
+    if (x.asked(64, !isKnown)) {
+      state.sessions = x.wrote(
+        65,
+        put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:43:42')),
+      )
+    }
+    state.processes = x.wrote(66, put(state.processes, peer, challenge.incarnation))
+    state.statements = x.wrote(67, put(state.statements, peer, statement))
+    state.unversioned = x.wrote(68, without(state.unversioned, setOf<NodeId>([peer])))
+  }
+  if (x.asked(69, asks)) {
+    state.owed = x.wrote(70, union(state.owed, setOf<NodeId>([peer])))
+  }
+  review(x)
+}
+
+/** spec/ticket/members/sessions.mu:52 */
+function onMyIndex(x: RegistryMembersWork, { incarnation }: MyIndex, peer: NodeId): void {
+  notice(x, peer, incarnation)
+}
+
+/** spec/ticket/members/sessions.mu:54 */
+function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: NodeId): void {
+  const { state } = x
+  if (!x.asked(71, has(keysOf(state.contacts), peer))) return x.refuse(71) // the sender is no member
+  if (x.asked(72, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
+    found(x, firstVersion, state.settings.members)
+    review(x)
+  }
+  notice(x, peer, incarnation)
+}
+
+/** spec/ticket/members/sessions.mu:91 */
+function onRestate(x: RegistryMembersWork): void {
+  const { state } = x
+  state.polled = x.wrote(73, without(keysOf(state.contacts), state.unversioned))
+  state.mayPropose = x.wrote(74, true)
+  review(x)
+}
+
+/** Stores a first list. (spec/ticket/members/registry-members.mu:107) */
+function found(x: RegistryMembersWork, version: number, members: SortedMap<NodeId, Seat>): void {
+  const { state } = x
+  // there is a list, or none is needed
+  if (!x.asked(0, isStarted(x) && agreesOnList(state.settings) && !isAgreed(x))) return
+  adopt(x, version, members)
+}
+
+/** spec/ticket/members/registry-members.mu:112 */
+function adopt(x: RegistryMembersWork, version: number, members: SortedMap<NodeId, Seat>): void {
+  const { state } = x
+  state.agreement = x.wrote(1, Agreement$({ version, members, promised: null, accepted: null }))
+  state.mayPropose = x.wrote(2, true)
+}
+
+/**
+ * Acts on all that is known. The state of the lease is read first, in the same step.
+ * (spec/ticket/members/registry-members.mu:118)
+ */
+function review(x: RegistryMembersWork): void {
+  const { state } = x
+  if (!x.asked(3, isStarted(x))) return // the host has not given the settings yet
+  if (x.asked(4, agreesOnList(state.settings))) {
+    x.emit(CheckLease$({ kind: 'CheckLease' }))
+  } else {
+    publish(x, LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null }))
+  }
+}
+
+/**
+ * Two lists have the same version only if they were founded apart. The operator then chooses one, by the file.
+ * (spec/ticket/members/registry-members.mu:133)
+ */
+function learnList(x: RegistryMembersWork): void {
+  const { state } = x
+  for (const [peer, it] of pairs(state.statements)) {
+    const theirs = it.agreement
+    const isLater = theirs.version > state.agreement.version &&
+      isRelated(theirs.members, peer, state.agreement, state.settings.members)
+    const isChosen = isAgreed(x) &&
+      theirs.version === state.agreement.version &&
+      !same(theirs.members, state.agreement.members) &&
+      same(theirs.members, state.settings.members)
+    if (x.asked(5, isLater || isChosen)) {
+      adopt(x, theirs.version, theirs.members)
+    }
+  }
+  if (x.asked(6, subset(keysOf(state.settings.members), sharingFile(x)))) {
+    found(x, firstVersion, state.settings.members)
+  }
+}
+
+/** spec/ticket/members/registry-members.mu:147 */
+function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
+  const { self, state } = x
+  const addresses = mapValues(merge(inForce(x).members, state.settings.members), seat => seat.address)
+  const added = without(keysOf(addresses), keysOf(state.contacts))
+  if (x.asked(7, !same(addresses, state.contacts))) {
+    x.emit(ContactsChanged$({ kind: 'ContactsChanged', addresses }))
+  }
+  sendStatement(x, statementWith(x, facts), added)
+  state.contacts = x.wrote(8, addresses)
+  forgetStrangers(x)
+  scheduleRepeat(
+    x,
+    agreesOnList(state.settings) &&
+      (facts.blank ||
+        isChanging(x) ||
+        !same(
+          without(without(keysOf(state.contacts), keysOf(state.statements)), state.unversioned),
+          setOf<NodeId>([self]),
+        )),
+  )
+}
+
+/**
+ * Compares the sender of a message of the ticket protocol with what is known about it.
+ * (spec/ticket/members/sessions.mu:65)
+ */
+function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void {
+  const { state } = x
+  if (!x.asked(9, has(keysOf(state.contacts), peer))) return // the sender is no member
+  const it = get(state.statements, peer)
+  matched: {
+    if (it === null) {
+      if (x.asked(10, incarnation !== 0)) {
+        askPeer(x, peer)
+        break matched
+      }
+    }
+    if (it !== null) {
+      if (x.asked(11, incarnation !== 0)) {
+        if (x.asked(
+          12,
+          valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:70:12') !== incarnation ||
+            agreesOnList(state.settings) && !knownPeer(x, peer, it).hasList,
+        )) {
+          askPeer(x, peer)
+        }
+        break matched
+      }
+    }
+    if (it !== null) {
+      if (x.asked(13, !agreesOnList(it.settings))) {
+        // such a member names no incarnation
+        break matched
+      }
+    }
+    {
+      if (!x.asked(14, !has(state.unversioned, peer))) return // it is known to make no statement
+      state.unversioned = x.wrote(15, union(state.unversioned, setOf<NodeId>([peer])))
+      state.statements = x.wrote(16, dropKeys(state.statements, setOf<NodeId>([peer])))
+      state.processes = x.wrote(17, dropKeys(state.processes, setOf<NodeId>([peer])))
+      state.echoes = x.wrote(18, dropKeys(state.echoes, setOf<NodeId>([peer])))
+      askPeer(x, peer)
+      break matched
+    }
+  }
+}
+
+/** spec/ticket/members/sessions.mu:86 */
+function askPeer(x: RegistryMembersWork, peer: NodeId): void {
+  const { state } = x
+  state.polled = x.wrote(19, union(state.polled, setOf<NodeId>([peer])))
+  review(x)
+}
+
+/** spec/ticket/members/sessions.mu:97 */
+function scheduleRepeat(x: RegistryMembersWork, busy: boolean): void {
+  const { config, state } = x
+  if (x.asked(20, busy && !state.isBusy || !has(state.armed, restate))) {
+    x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:99:7'))
+  }
+  state.isBusy = x.wrote(21, busy)
+}
+
+/** spec/ticket/members/sessions.mu:104 */
+function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<NodeId>): void {
+  const { self, state } = x
+  const asked = without(union(state.polled, added), setOf<NodeId>([self]))
+  const told = union(
+    state.owed,
+    same(state.stated, own) ? intersect(keysOf(state.echoes), asked) : keysOf(state.echoes),
+  )
+  state.stated = x.wrote(22, own)
+  state.owed = x.wrote(23, emptySet<NodeId>())
+  state.polled = x.wrote(24, emptySet<NodeId>())
+  if (!x.asked(25, state.actsForSite)) return // another partition may act for this site
+  for (const peer of told.items) {
+    x.send(
+      MemberStatement$({
+        kind: 'MemberStatement',
+        statement: own,
+        challenge: challengeTo(x, peer),
+        echo: get(state.echoes, peer),
+        asks: has(asked, peer),
+      }),
+      peer,
+    )
+  }
+  if (x.asked(26, !subset(asked, told))) {
+    x.send(AskStatement$({ kind: 'AskStatement' }), without(asked, told))
+  }
+}
+
+/** spec/ticket/members/sessions.mu:122 */
+function forgetStrangers(x: RegistryMembersWork): void {
+  const { state } = x
+  state.statements = x.wrote(27, keepKeys(state.statements, keysOf(state.contacts)))
+  state.processes = x.wrote(28, keepKeys(state.processes, keysOf(state.contacts)))
+  state.echoes = x.wrote(29, keepKeys(state.echoes, keysOf(state.contacts)))
+  state.unversioned = x.wrote(30, intersect(state.unversioned, keysOf(state.contacts)))
+}
+
+/** spec/ticket/members/ballots.mu:33 */
+function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
+  const { state } = x
+  state.agreement = x.wrote(
+    31,
+    alter(state.agreement, {
+      promised: highest(
+        concat(
+          List.of<Ballot | null>(state.agreement.promised),
+          new List<Ballot | null>(current(x, facts).values.map(it => it.agreement.promised)),
+        ),
+      ),
+    }),
+  )
+  const earlier = highest(new List<Ballot | null>(current(x, facts).values.map(it2 => it2.agreement.accepted)))
+  propose(x, earlier !== null ? earlier.members : wantedStep(x, facts))
+  if (!x.asked(32, state.agreement.promised !== null)) return // no change is under way
+  const ballot = state.agreement.promised
+  if (ballot !== null) {
+    const isPrepared = isQuorum(
+      x,
+      setOf<NodeId>(pairs(binding(x, facts)).filter(([n, it3]) => same(it3.promised, ballot)).map(([n, it3]) => n)),
+    ) &&
+      same((earlier ?? ballot).members, ballot.members)
+    if (x.asked(33, (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts))) {
+      state.agreement = x.wrote(34, alter(state.agreement, { accepted: ballot }))
+    }
+    if (x.asked(35, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
+      adopt(x, int(state.agreement.version + 1, 'spec/ticket/members/ballots.mu:45:53'), ballot.members)
+    }
+  } else {}
+}
+
+/** spec/ticket/members/ballots.mu:55 */
+function propose(x: RegistryMembersWork, next: SortedMap<NodeId, Seat> | null): void {
+  const { state } = x
+  if (!x.asked(36, next !== null)) return // there is nothing to propose, or a ballot has just begun
+  if (next !== null) {
+    if (!x.asked(37, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
+    const before2 = state.agreement.promised ?? Ballot$({ number: 0, members: emptyMap<NodeId, Seat>() })
+    if (!x.asked(38, !same(before2.members, next))) return // that list is being voted on
+    state.agreement = x.wrote(
+      39,
+      alter(state.agreement, {
+        promised: Ballot$({ number: int(before2.number + 1, 'spec/ticket/members/ballots.mu:59:47'), members: next }),
+      }),
+    )
+    state.mayPropose = x.wrote(40, false)
+  } else {}
+}
+
+/** spec/ticket/members/registry-members.mu:47 */
+function isStarted({ state }: RegistryMembersReading): boolean {
+  return size(state.settings.members) !== 0
+}
+
+/** spec/ticket/members/registry-members.mu:48 */
+function isAgreed({ state }: RegistryMembersReading): boolean {
+  return agreesOnList(state.settings) && state.agreement.version !== noVersion
+}
+
+/** spec/ticket/members/registry-members.mu:49 */
+function inForce(x: RegistryMembersReading): Agreement {
+  const { state } = x
+  return isAgreed(x)
+    ? state.agreement
+    : Agreement$({ version: noVersion, members: state.settings.members, promised: null, accepted: null })
+}
+
+/** spec/ticket/members/registry-members.mu:51 */
+function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement {
+  const { config, state } = x
+  return Statement$({
+    settings: state.settings,
+    agreement: inForce(x),
+    stored: !config.storesInCluster || same(state.inCluster, state.agreement),
+    settled: (facts.version ?? state.agreement.version) === state.agreement.version,
+    ownedTerm: facts.ownedTerm,
+  })
+}
+
+/** spec/ticket/members/registry-members.mu:104 */
+function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId> {
+  return union(
+    setOf<NodeId>([self]),
+    setOf<NodeId>(
+      pairs(state.statements).filter(([n, it]) => same(it.settings.members, state.settings.members)).map(
+        ([n, it]) => n
+      ),
+    ),
+  )
+}
+
+/** spec/ticket/members/registry-members.mu:161 */
+function electorateNow(x: RegistryMembersReading): Electorate {
+  const { state } = x
+  const members = inForce(x).members
+  return Electorate$({
+    version: state.agreement.version,
+    voters: keysOf(members),
+    sites: sitesOf(members),
+    candidates: given(
+      state.agreement.accepted,
+      it => it !== null ? intersect(ownersOf(members), ownersOf(it.members)) : ownersOf(members),
+    ),
+    basis: basis(x),
+    incarnation: state.ownProcess,
+    peers: mapValues(state.statements, (it2, n) => knownPeer(x, n, it2)),
+  })
+}
+
+/**
+ * A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
+ * begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
+ * (spec/ticket/members/registry-members.mu:177)
+ */
+function basis(x: RegistryMembersReading): Basis {
+  const { state } = x
+  return isAgreed(x) || subset(sitesOf(state.settings.members), sharingFile(x)) || size(state.unversioned) !== 0
+    ? 'Shared'
+    : meets(sitesOf(state.settings.members), without(keysOf(state.statements), sharingFile(x)))
+        ? 'Doubtful'
+        : state.statements.values.some(it => !it.settings.registry)
+            ? 'Shared'
+            : size(state.settings.members) > 3 ? 'Doubtful' : 'OwnFile'
+}
+
+/** spec/ticket/members/registry-members.mu:184 */
+function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
+  const { state } = x
+  return KnownPeer$({
+    incarnation: valueAt(state.processes, peer, '186:20'),
+    hasList: agreesOnList(it.settings)
+      ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
+      : same(it.settings.members, inForce(x).members),
+    expire: it.settings.expire,
+    acquireAfter: it.settings.acquireAfter,
+    hasOtherUnit: it.settings.fractions !== state.settings.fractions,
+    ownedTerm: it.ownedTerm,
+  })
+}
+
+/** spec/ticket/members/sessions.mu:26 */
+function challengeTo({ state }: RegistryMembersReading, peer: NodeId): Challenge {
+  return Challenge$({ incarnation: state.ownProcess, count: get(state.sessions, peer) ?? 0 })
+}
+
+/** spec/ticket/members/ballots.mu:14 */
+function isChanging({ state }: RegistryMembersReading): boolean {
+  return !same(state.agreement.members, state.settings.members) ||
+    state.agreement.version < firstVersion ||
+    state.agreement.promised !== null
+}
+
+/** The statements about the list in force, including this member's. (spec/ticket/members/ballots.mu:18) */
+function current(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<NodeId, Statement> {
+  const { self, state } = x
+  return merge(
+    keepPairs(state.statements, (n, it) => hasSameList(it.agreement, state.agreement)),
+    mapOf<NodeId, Statement>([[self, statementWith(x, facts)]]),
+  )
+}
+
+/**
+ * Only the agreements that would outlast a crash count towards a majority.
+ * (spec/ticket/members/ballots.mu:22)
+ */
+function binding(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<NodeId, Agreement> {
+  return mapOf<NodeId, Agreement>(
+    pairs(current(x, facts)).filter(([n, it]) => it.stored).map(([n, it]) => [n, it.agreement] as const),
+  )
+}
+
+/** spec/ticket/members/ballots.mu:23 */
+function acceptorsOf(x: RegistryMembersReading, ballot: Ballot, facts: LeaseFacts): SortedSet<NodeId> {
+  return setOf<NodeId>(pairs(binding(x, facts)).filter(([n, it]) => same(it.accepted, ballot)).map(([n, it]) => n))
+}
+
+/** spec/ticket/members/ballots.mu:25 */
+function isQuorum({ state }: RegistryMembersReading, voters: SortedSet<NodeId>): boolean {
+  return 2 * size(intersect(voters, keysOf(state.agreement.members))) > size(state.agreement.members)
+}
+
+/**
+ * The sites that have the right to own the ticket, and lose it with this list.
+ * (spec/ticket/members/ballots.mu:28)
+ */
+function retiredBy({ state }: RegistryMembersReading, next: SortedMap<NodeId, Seat>): SortedSet<NodeId> {
+  return without(ownersOf(state.agreement.members), ownersOf(next))
+}
+
+/** The sites that this member knows to have a lease. (spec/ticket/members/ballots.mu:30) */
+function holders({ self, state }: RegistryMembersReading, facts: LeaseFacts): SortedSet<NodeId> {
+  return only(keysOf(state.agreement.members), n => facts.promisee === n || n === self && facts.version !== null)
+}
+
+/**
+ * The step towards this member's file, if it may begin. A step that changes nothing ends a ballot that is no longer wanted.
+ * (spec/ticket/members/ballots.mu:49)
+ */
+function wantedStep(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<NodeId, Seat> | null {
+  const { state } = x
+  const next = nextList(state.agreement.members, state.settings.members)
+  const isReady = size(awaitedFor(statementWith(x, facts), current(x, facts))) === 0 &&
+    !meets(retiredBy(x, next), holders(x, facts))
+  return isChanging(x) && isReady ? next : null
+}
+
+/**
+ * A site that has accepted its own removal has no lease. A blank member may have promised one to any other.
+ * (spec/ticket/members/ballots.mu:64)
+ */
+function mayAccept(x: RegistryMembersReading, ballot: Ballot, facts: LeaseFacts): boolean {
+  const { self } = x
+  const suspects = without(retiredBy(x, ballot.members), acceptorsOf(x, ballot, facts))
+  return !meets(suspects, holders(x, facts)) && (!facts.blank || subset(suspects, setOf<NodeId>([self])))
+}
+
+const settings: Settings<RegistryMembersConfig> = {
+  fields: [
+    { name: 'busyInterval', shape: { kind: 'duration' }, optional: true },
+    { name: 'idleInterval', shape: { kind: 'duration' }, optional: true },
+    { name: 'storesInCluster', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    busyInterval: () => 5000,
+    idleInterval: () => 60000,
+    storesInCluster: () => false,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 108, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
+  /* 1 */ { kind: 'assign', file, line: 113, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
+  /* 2 */ { kind: 'assign', file, line: 114, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 3 */ { kind: 'when', file, line: 119, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
+  /* 4 */ { kind: 'if', file, line: 120, column: 8, text: 'agreesOnList(settings)' },
+  /* 5 */ { kind: 'if', file, line: 142, column: 10, text: 'isLater or isChosen' },
+  /* 6 */ { kind: 'if', file, line: 144, column: 8, text: 'keys(settings.members) subset sharingFile()' },
+  /* 7 */ { kind: 'if', file, line: 150, column: 8, text: 'addresses != contacts' },
+  /* 8 */ { kind: 'assign', file, line: 153, column: 5, text: 'contacts := addresses', field: 'contacts' },
+  /* 9 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 66, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 10 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 68, column: 18, text: 'incarnation != 0' },
+  /* 11 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 69, column: 22, text: 'incarnation != 0' },
+  /* 12 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 70, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
+  /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 74, column: 22, text: 'not agreesOnList(it.settings)' },
+  /* 14 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 76, column: 14, text: 'peer not in unversioned', reason: 'it is known to make no statement' },
+  /* 15 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 77, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
+  /* 16 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 78, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
+  /* 17 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 79, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
+  /* 18 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 80, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
+  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 87, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 20 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 98, column: 8, text: 'busy and not isBusy or not armed(restate)' },
+  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 5, text: 'isBusy := busy', field: 'isBusy' },
+  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 107, column: 5, text: 'stated := Some(own)', field: 'stated' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 108, column: 5, text: 'owed := {}', field: 'owed' },
+  /* 24 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 109, column: 5, text: 'polled := {}', field: 'polled' },
+  /* 25 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 110, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
+  /* 26 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 119, column: 8, text: 'not asked subset told' },
+  /* 27 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 123, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 124, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
+  /* 29 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 125, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
+  /* 30 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 126, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
+  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
+  /* 32 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is under way' },
+  /* 33 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts)' },
+  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
+  /* 35 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
+  /* 36 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 37 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 38 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
+  /* 39 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
+  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
+  /* 41 */ { kind: 'assign', file, line: 61, column: 5, text: 'settings := given', field: 'settings' },
+  /* 42 */ { kind: 'assign', file, line: 62, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
+  /* 43 */ { kind: 'assign', file, line: 63, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
+  /* 44 */ { kind: 'if', file, line: 64, column: 8, text: 'config.storesInCluster' },
+  /* 45 */ { kind: 'assign', file, line: 64, column: 33, text: 'inCluster := restored', field: 'inCluster' },
+  /* 46 */ { kind: 'if', file, line: 65, column: 8, text: 'wasInUse' },
+  /* 47 */ { kind: 'assign', file, line: 70, column: 5, text: 'settings := given', field: 'settings' },
+  /* 48 */ { kind: 'assign', file, line: 71, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 49 */ { kind: 'assign', file, line: 75, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
+  /* 50 */ { kind: 'when', file, line: 79, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
+  /* 51 */ { kind: 'assign', file, line: 80, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
+  /* 52 */ { kind: 'assign', file, line: 81, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 53 */ { kind: 'if', file, line: 97, column: 8, text: 'isDue and missing == {}' },
+  /* 54 */ { kind: 'if', file, line: 125, column: 8, text: 'isAgreed() and actsForSite' },
+  /* 55 */ { kind: 'when', file, line: 127, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
+  /* 56 */ { kind: 'assign', file, line: 128, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
+  /* 57 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 29, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 58 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 30, column: 5, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 59 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 35, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
+  /* 60 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 36, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
+  /* 61 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 40, column: 8, text: 'not isFresh' },
+  /* 62 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 41, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 63 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 42, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
+  /* 64 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 43, column: 10, text: 'not isKnown' },
+  /* 65 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 43, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
+  /* 66 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 44, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
+  /* 67 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 45, column: 7, text: 'statements[peer] := statement', field: 'statements' },
+  /* 68 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
+  /* 69 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 48, column: 8, text: 'asks' },
+  /* 70 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 71 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 55, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 72 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
+  /* 73 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 92, column: 5, text: 'polled := keys(contacts) - unversioned', field: 'polled' },
+  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 93, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+]
+
+const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
+  state: [
+    { name: 'agreement', shape: AgreementShape, durable: true },
+    { name: 'settings', shape: MemberSettingsShape, durable: false },
+    { name: 'inCluster', shape: { kind: 'option', of: AgreementShape }, durable: false },
+    { name: 'actsForSite', shape: { kind: 'bool' }, durable: false },
+    { name: 'stated', shape: { kind: 'option', of: StatementShape }, durable: false },
+    { name: 'published', shape: { kind: 'option', of: ElectorateShape }, durable: false },
+    { name: 'contacts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
+    { name: 'ownProcess', shape: { kind: 'int' }, durable: false },
+    { name: 'processes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'statements', shape: { kind: 'map', key: { kind: 'node' }, of: StatementShape }, durable: false },
+    { name: 'sessions', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'echoes', shape: { kind: 'map', key: { kind: 'node' }, of: ChallengeShape }, durable: false },
+    { name: 'unversioned', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'owed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'polled', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'isBusy', shape: { kind: 'bool' }, durable: false },
+    { name: 'mayPropose', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<RegistryMembersState, Open<RegistryMembersState>>(before, write),
+}
+
+/** spec/ticket/members/registry-members.mu:25 */
+export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersState, {
+  hears: MemberStarted | SettingsReloaded | AgreementStored | Standing | Elected | ForceMembers | LeaseChecked,
+  emits: CheckLease | ContactsChanged | MembersForced | ElectorateChanged,
+  messages: AskStatement | MemberStatement | MyIndex | Heartbeat,
+}> = {
+  kind: 'machine',
+  name: 'RegistryMembers',
+  module: 'ticket/members/registry-members',
+  hash: '20ba723ae8a0b0f6aba111f648bce848b3d706bac7e30f23c883ecb4f340ea5f',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'restate', tag: true, fields: [] }],
+  receives: [AskStatementShape, MemberStatementShape, MyIndexShape, HeartbeatShape],
+  hears: [
+    MemberStartedShape,
+    SettingsReloadedShape,
+    AgreementStoredShape,
+    StandingShape,
+    ElectedShape,
+    ForceMembersShape,
+    LeaseCheckedShape,
+  ],
+  sends: [MemberStatementShape, AskStatementShape],
+  emits: [CheckLeaseShape, ContactsChangedShape, MembersForcedShape, ElectorateChangedShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,220 @@
+// Written by `npm run gen` from spec/ticket/members/signals.mu. Do not edit.
+
+import type { NodeId } from '../../../src/core/machine.ts'
+import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
+import type { Rec, SortedMap, SortedSet } from '../../../src/core/value.ts'
+import {
+  type Agreement,
+  AgreementShape,
+  type MemberSettings,
+  MemberSettingsShape,
+  type Seat,
+  SeatShape,
+} from '../../ticket/members/lists.ts'
+
+/** The signals between `RegistryMembers`, `Ticket` and their host. */
+
+/**
+ * From the host, directly after the start. `incarnation` is a number above 0 that no earlier process of this member had. `restored`
+ * replaces the stored agreement, for a floating member. `wasInUse`: an earlier release has left state, but no agreement. `sibling`: the
+ * ticket is new, and this is the list of another ticket. (spec/ticket/members/signals.mu:8)
+ */
+export type MemberStarted = Rec & {
+  readonly kind: 'MemberStarted'
+  readonly settings: MemberSettings
+  readonly incarnation: number
+  readonly restored: Agreement | null
+  readonly wasInUse: boolean
+  readonly sibling: SortedMap<NodeId, Seat> | null
+}
+
+/** spec/ticket/members/signals.mu:15 */
+export type SettingsReloaded = Rec & { readonly kind: 'SettingsReloaded'; readonly settings: MemberSettings }
+
+/**
+ * From the host of a floating member: its successor would find this agreement in the cluster.
+ * (spec/ticket/members/signals.mu:17)
+ */
+export type AgreementStored = Rec & { readonly kind: 'AgreementStored'; readonly agreement: Agreement }
+
+/**
+ * An operator asserts that the members which the file does not list are stopped, and that their sites run nothing.
+ * (spec/ticket/members/signals.mu:19)
+ */
+export type ForceMembers = Rec & { readonly kind: 'ForceMembers' }
+
+/**
+ * The answer. The file is in force unless some of its sites are `missing`: they are not known to have it too.
+ * (spec/ticket/members/signals.mu:21)
+ */
+export type MembersForced = Rec & { readonly kind: 'MembersForced'; readonly missing: SortedSet<NodeId> }
+
+/**
+ * To the host: the members with which messages are exchanged, and their addresses.
+ * (spec/ticket/members/signals.mu:23)
+ */
+export type ContactsChanged = Rec & { readonly kind: 'ContactsChanged'; readonly addresses: SortedMap<NodeId, string> }
+
+/** The answer to a grant at a site that is not in the agreed list. (spec/ticket/members/signals.mu:25) */
+export type MembersUnsettled = Rec & { readonly kind: 'MembersUnsettled' }
+
+/**
+ * `hasList`: the peer has this member's list, or a later one. `hasOtherUnit`: its times on the wire have another unit.
+ * (spec/ticket/members/signals.mu:28)
+ */
+export type KnownPeer = Rec & {
+  readonly incarnation: number
+  readonly hasList: boolean
+  readonly expire: number
+  readonly acquireAfter: number
+  readonly hasOtherUnit: boolean
+  readonly ownedTerm: number | null
+}
+
+/**
+ * Why a list is believed. `Shared`: other members have it too. `OwnFile` and `Doubtful`: it is only this member's file.
+ * (spec/ticket/members/signals.mu:37)
+ */
+export type Basis = 'Shared' | 'OwnFile' | 'Doubtful'
+
+/** Only `candidates` may obtain a lease. Any of the `sites` may have one. (spec/ticket/members/signals.mu:39) */
+export type Electorate = Rec & {
+  readonly version: number
+  readonly voters: SortedSet<NodeId>
+  readonly sites: SortedSet<NodeId>
+  readonly candidates: SortedSet<NodeId>
+  readonly basis: Basis
+  readonly incarnation: number
+  readonly peers: SortedMap<NodeId, KnownPeer>
+}
+
+/** spec/ticket/members/signals.mu:48 */
+export type ElectorateChanged = Rec & { readonly kind: 'ElectorateChanged'; readonly electorate: Electorate }
+
+/**
+ * `version` is present while this site has a lease or may be stopping after one. It is that of the list whose majority gave it, or 0.
+ * (spec/ticket/members/signals.mu:51)
+ */
+export type LeaseFacts = Rec & {
+  readonly promisee: NodeId | null
+  readonly blank: boolean
+  readonly ownedTerm: number | null
+  readonly version: number | null
+}
+
+/**
+ * `Ticket` answers with `LeaseChecked` in the same step. It also emits that when a new list has confirmed its lease.
+ * (spec/ticket/members/signals.mu:53)
+ */
+export type CheckLease = Rec & { readonly kind: 'CheckLease' }
+
+/** spec/ticket/members/signals.mu:54 */
+export type LeaseChecked = Rec & { readonly kind: 'LeaseChecked'; readonly facts: LeaseFacts }
+
+export const MemberStartedShape: RecordShape = {
+  kind: 'record',
+  name: 'MemberStarted',
+  tag: true,
+  fields: [
+    { name: 'settings', shape: MemberSettingsShape },
+    { name: 'incarnation', shape: { kind: 'int' } },
+    { name: 'restored', shape: { kind: 'option', of: AgreementShape } },
+    { name: 'wasInUse', shape: { kind: 'bool' } },
+    { name: 'sibling', shape: { kind: 'option', of: { kind: 'map', key: { kind: 'node' }, of: SeatShape } } },
+  ],
+}
+
+export const SettingsReloadedShape: RecordShape = {
+  kind: 'record',
+  name: 'SettingsReloaded',
+  tag: true,
+  fields: [{ name: 'settings', shape: MemberSettingsShape }],
+}
+
+export const AgreementStoredShape: RecordShape = {
+  kind: 'record',
+  name: 'AgreementStored',
+  tag: true,
+  fields: [{ name: 'agreement', shape: AgreementShape }],
+}
+
+export const ForceMembersShape: RecordShape = { kind: 'record', name: 'ForceMembers', tag: true, fields: [] }
+
+export const MembersForcedShape: RecordShape = {
+  kind: 'record',
+  name: 'MembersForced',
+  tag: true,
+  fields: [{ name: 'missing', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
+export const ContactsChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'ContactsChanged',
+  tag: true,
+  fields: [{ name: 'addresses', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } } }],
+}
+
+export const MembersUnsettledShape: RecordShape = { kind: 'record', name: 'MembersUnsettled', tag: true, fields: [] }
+
+export const KnownPeerShape: RecordShape = {
+  kind: 'record',
+  name: 'KnownPeer',
+  tag: false,
+  fields: [
+    { name: 'incarnation', shape: { kind: 'int' } },
+    { name: 'hasList', shape: { kind: 'bool' } },
+    { name: 'expire', shape: { kind: 'duration' } },
+    { name: 'acquireAfter', shape: { kind: 'duration' } },
+    { name: 'hasOtherUnit', shape: { kind: 'bool' } },
+    { name: 'ownedTerm', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const BasisShape: EnumShape = {
+  kind: 'enum',
+  name: 'Basis',
+  cases: [{ name: 'Shared', fields: [] }, { name: 'OwnFile', fields: [] }, { name: 'Doubtful', fields: [] }],
+}
+
+export const ElectorateShape: RecordShape = {
+  kind: 'record',
+  name: 'Electorate',
+  tag: false,
+  fields: [
+    { name: 'version', shape: { kind: 'int' } },
+    { name: 'voters', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'sites', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'candidates', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'basis', shape: BasisShape },
+    { name: 'incarnation', shape: { kind: 'int' } },
+    { name: 'peers', shape: { kind: 'map', key: { kind: 'node' }, of: KnownPeerShape } },
+  ],
+}
+
+export const ElectorateChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'ElectorateChanged',
+  tag: true,
+  fields: [{ name: 'electorate', shape: ElectorateShape }],
+}
+
+export const LeaseFactsShape: RecordShape = {
+  kind: 'record',
+  name: 'LeaseFacts',
+  tag: false,
+  fields: [
+    { name: 'promisee', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'blank', shape: { kind: 'bool' } },
+    { name: 'ownedTerm', shape: { kind: 'option', of: { kind: 'int' } } },
+    { name: 'version', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const CheckLeaseShape: RecordShape = { kind: 'record', name: 'CheckLease', tag: true, fields: [] }
+
+export const LeaseCheckedShape: RecordShape = {
+  kind: 'record',
+  name: 'LeaseChecked',
+  tag: true,
+  fields: [{ name: 'facts', shape: LeaseFactsShape }],
+}

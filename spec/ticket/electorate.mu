@@ -1,0 +1,100 @@
+/// Whose votes count, and what `Ticket` knows about the other members. In a registry, the machine `RegistryMembers` provides both. In
+/// booth's protocol, and in a stack without that machine, the settings of booth.conf apply unchecked.
+
+use ticket/messages: Reason
+use ticket/members/signals: Electorate, KnownPeer, LeaseFacts, ElectorateChanged, CheckLease, LeaseChecked
+
+part of Ticket {
+  state {
+    electorate: Electorate? = None
+    /// An operator's grant waits until this site knows who the members are.
+    grantWaits: bool = false
+  }
+  state in Leader {
+    /// The version of the member list whose majority has confirmed the lease, or 0.
+    leaseVersion: int = 0
+  }
+
+  fn members(): set<Node> = if electorate is Some(it) then it.voters else config.sites + config.arbitrators
+  fn sites(): set<Node> = if electorate is Some(it) then it.sites else config.sites
+  fn mayOwn(site: Node): bool = if electorate is Some(it) then site in it.candidates else true
+  fn ownIncarnation(): int = if electorate is Some(it) then it.incarnation else 0
+  fn known(peer: Node): KnownPeer? = if electorate is Some(it) then get(it.peers, peer) else None
+
+  /// A site that has only its own file does not know which majority a running lease has. It may ask only for a ticket that is new, as
+  /// far as it knows, and only because of an operator's grant or bid.
+  fn mayStand(why: Reason): bool = match electorate {
+    None => true
+    Some(_) where not mayOwn(self) => false
+    Some(it) =>
+      it.basis == Shared or forced or it.basis == OwnFile and lastOwned < 0 and (why == Admin or offer is Some(_))
+  }
+
+  /// Whether a message is from the latest process of its sender. A process without stored state may reuse the terms of an earlier one.
+  fn isLatest(peer: Node, incarnation: int): bool =
+    incarnation == 0 or if known(peer) is Some(it) then it.incarnation == incarnation else electorate == None
+
+  /// Whether the sender of a heartbeat has this member's list, or a later one. A sender that reports nothing has to be trusted.
+  fn countsSameVotes(peer: Node, incarnation: int): bool =
+    isLatest(peer, incarnation) and if known(peer) is Some(it) then it.hasList else true
+
+  /// A promise covers the owner's times, if they are longer than those in this member's file.
+  fn stopTimeOf(owner: Node): duration =
+    if known(owner) is Some(it) then max(it.acquireAfter, config.acquireAfter) else config.acquireAfter
+  fn leaseOf(owner: Node, validFor: duration): duration =
+    if known(owner) is Some(it) then max(it.expire, plausible(validFor, owner)) else validFor
+  /// booth's wire has seconds or milliseconds, depending on the file. A peer with the other unit must not bind this member for a
+  /// thousand leases.
+  fn plausible(validFor: duration, source: Node): duration =
+    if known(source) is Some(it) and it.hasOtherUnit then min(validFor, it.expire + 2 * it.acquireAfter) else validFor
+
+  /// A term in which the owner had a lease after this member started. A model's member that never loses its state needs no evidence.
+  fn termOwnedSinceStart(owner: Node): int? = match known(owner) {
+    Some(it) => it.ownedTerm
+    None => if electorate == None and not config.volatile and not config.floating then Some(term) else None
+  }
+
+  on ElectorateChanged(electorate: now) {
+    let before = electorate ?? now
+    // An acknowledgement for an earlier process must not match a heartbeat of this one.
+    if electorate == None { round := now.incarnation mod config.rounds }
+    electorate := Some(now)
+    outwaitLongerLeases(max([0s] + [it.expire + it.acquireAfter for _, it in now.peers]))
+    recallPromise()
+    if not mayOwn(self) { grantWaits := false }
+    if grantWaits and mayStand(Admin) { elect(Admin) }
+    when phase == Leader else "only the owner counts acknowledgements"
+    takers := takers & now.candidates
+    if now.version != before.version or now.voters != before.voters {
+      sendHeartbeat()
+    } else if asked == Some(OfHeartbeat) {
+      // These members have dropped the heartbeat, because they did not know this process or its list.
+      sendRequest(OfHeartbeat, { n for n in others() - acked where get(now.peers, n) != get(before.peers, n) })
+    }
+  }
+
+  /// A blank member may have promised the lease of a file with longer times than its own.
+  routine outwaitLongerLeases(longest: duration) {
+    when armed(restartWait) and longest > promisedFor else "the wait covers every lease"
+    arm restartWait for left(restartWait) + longest - promisedFor
+    promisedFor := longest
+  }
+
+  routine recordLeaseVersion() {
+    when electorate is Some(it) and leaseVersion != it.version else "the lease was renewed by the same members"
+    leaseVersion := it.version
+    emit LeaseChecked(facts: leaseFacts(true))
+  }
+
+  on CheckLease {
+    emit LeaseChecked(facts: leaseFacts(phase == Leader and confirmed and left(expires) > 0s))
+  }
+
+  fn leaseFacts(isOwner: bool): LeaseFacts =
+    LeaseFacts(
+      promisee: promisee(),
+      blank: isBlank(),
+      ownedTerm: if isOwner then Some(term) else None,
+      version: if phase == Leader and confirmed or granted or armed(hold) then Some(leaseVersion) else None
+    )
+}

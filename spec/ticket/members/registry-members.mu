@@ -1,0 +1,198 @@
+/// Decides who the members of a registry are, and compares their settings.
+///
+/// Votes are counted by a list that the members have agreed on and stored, not by booth.conf. An edited file only says which list is
+/// wanted. Once all members of that file have it, the list moves there by one voter at a time (`nextList`), and Paxos among the
+/// members of each list chooses its successor. Three rules keep the majorities of any two leases overlapping:
+///
+/// 1. A step begins only when every remaining site has the list in force, and no lease from an earlier one. All leases thus come from
+///    two consecutive lists, whose majorities meet.
+/// 2. A site that leaves need not answer. Instead, a member accepts its removal only while it has promised it nothing, and promises it
+///    nothing afterwards.
+/// 3. A member without a stored list takes that of any member that it hears. No member acknowledges a site with an earlier list.
+///
+/// Each member sends its whole `Statement` whenever that changes, and repeats it. A statement stays true of the past, so late and lost
+/// ones do no harm. In booth's protocol, and for manual tickets, members only compare their settings.
+///
+/// The parts are `ticket/members/sessions`, which exchanges the statements, and `ticket/members/ballots`, which chooses the next list.
+/// `ticket/models/members` checks `oneListPerVersion`, `ownerIsListed` and `oneOwner`.
+
+use ticket/messages: Elected, CandidacyChanged
+use ticket/members/lists: MemberList, MemberSettings, Agreement, Statement, noVersion, tentativeVersion, firstVersion,
+  agreesOnList, hasSameList, isRelated, sitesOf, ownersOf
+use ticket/members/signals: MemberStarted, SettingsReloaded, AgreementStored, ForceMembers, MembersForced,
+  ContactsChanged, KnownPeer, Basis, Electorate, ElectorateChanged, LeaseFacts, CheckLease, LeaseChecked
+
+machine RegistryMembers {
+  config {
+    /// The interval between statements while one is awaited, and otherwise.
+    busyInterval: duration = 5s
+    idleInterval: duration = 60s
+    /// Whether the member floats, and keeps its agreement in its site's cluster.
+    storesInCluster: bool = false
+  }
+  durable {
+    agreement: Agreement = Agreement(version: noVersion, members: {})
+  }
+  state {
+    /// It has no members before `MemberStarted`.
+    settings: MemberSettings = MemberSettings(members: {}, expire: 0s, acquireAfter: 0s)
+    inCluster: Agreement? = None
+    actsForSite: bool = not config.storesInCluster
+    /// What the other members, `Ticket` and the host were last told.
+    stated: Statement? = None
+    published: Electorate? = None
+    contacts: map<Node, text> = {}
+  }
+
+  fn isStarted(): bool = settings.members != {}
+  fn isAgreed(): bool = agreesOnList(settings) and agreement.version != noVersion
+  fn inForce(): Agreement = if isAgreed() then agreement else Agreement(version: noVersion, members: settings.members)
+
+  fn statementWith(facts: LeaseFacts): Statement =
+    Statement(
+      settings: settings,
+      agreement: inForce(),
+      stored: not config.storesInCluster or inCluster == Some(agreement),
+      settled: facts.version ?? agreement.version == agreement.version,
+      ownedTerm: facts.ownedTerm
+    )
+
+  on MemberStarted(settings: given, incarnation, restored, wasInUse, sibling) {
+    settings := given
+    ownProcess := incarnation
+    agreement := restored ?? agreement
+    if config.storesInCluster { inCluster := restored }
+    if wasInUse { found(firstVersion, settings.members) }
+    if sibling is Some(members) { found(tentativeVersion, members) }
+    review()
+  }
+  on SettingsReloaded(settings: given) {
+    settings := given
+    mayPropose := true
+    review()
+  }
+  on AgreementStored(agreement: stored) {
+    inCluster := Some(stored)
+    review()
+  }
+  on CandidacyChanged(principal) {
+    when principal != actsForSite else "nothing has changed"
+    actsForSite := principal
+    polled := keys(contacts)
+    review()
+  }
+  on Elected {
+    found(tentativeVersion, settings.members)
+    review()
+  }
+
+  /// The version skips one, which the absent members may have chosen.
+  on ForceMembers {
+    let missing = sitesOf(settings.members) - sharingFile() - unversioned
+    let isDue =
+      agreesOnList(settings)
+        and (
+          agreement.members != settings.members or exists _, it in statements: it.agreement.members != settings.members
+        )
+    if isDue and missing == {} {
+      adopt(max([agreement.version] + [it.agreement.version for _, it in statements]) + 2, settings.members)
+    }
+    emit MembersForced(missing: if isDue then missing else {})
+    review()
+  }
+
+  fn sharingFile(): set<Node> = { self } + { n for n, it in statements where it.settings.members == settings.members }
+
+  /// Stores a first list.
+  routine found(version: int, members: MemberList) {
+    when isStarted() and agreesOnList(settings) and not isAgreed() else "there is a list, or none is needed"
+    adopt(version, members)
+  }
+
+  routine adopt(version: int, members: MemberList) {
+    agreement := Agreement(version, members)
+    mayPropose := true
+  }
+
+  /// Acts on all that is known. The state of the lease is read first, in the same step.
+  routine review() {
+    when isStarted() else "the host has not given the settings yet"
+    if agreesOnList(settings) { emit CheckLease } else { publish(LeaseFacts(blank: false)) }
+  }
+
+  on LeaseChecked(facts) {
+    learnList()
+    if isAgreed() and actsForSite { takePartInBallot(facts) }
+    publish(facts)
+    when published != Some(electorateNow()) else "nothing has changed for the election"
+    published := Some(electorateNow())
+    emit ElectorateChanged(electorate: electorateNow())
+  }
+
+  /// Two lists have the same version only if they were founded apart. The operator then chooses one, by the file.
+  routine learnList() {
+    for peer, it in statements {
+      let theirs = it.agreement
+      let isLater = theirs.version > agreement.version and isRelated(theirs.members, peer, agreement, settings.members)
+      let isChosen =
+        isAgreed()
+          and theirs.version == agreement.version
+          and theirs.members != agreement.members
+          and theirs.members == settings.members
+      if isLater or isChosen { adopt(theirs.version, theirs.members) }
+    }
+    if keys(settings.members) subset sharingFile() { found(firstVersion, settings.members) }
+  }
+
+  routine publish(facts: LeaseFacts) {
+    let addresses = { n: seat.address for n, seat in inForce().members + settings.members }
+    let added = keys(addresses) - keys(contacts)
+    if addresses != contacts { emit ContactsChanged(addresses) }
+    // A member that has just been removed is told so.
+    sendStatement(statementWith(facts), added)
+    contacts := addresses
+    forgetStrangers()
+    scheduleRepeat(
+      agreesOnList(settings)
+        and (facts.blank or isChanging() or keys(contacts) - keys(statements) - unversioned != { self })
+    )
+  }
+
+  fn electorateNow(): Electorate {
+    let members = inForce().members
+    return Electorate(
+      version: agreement.version,
+      voters: keys(members),
+      sites: sitesOf(members),
+      candidates: if agreement.accepted is Some(next) then ownersOf(members) & ownersOf(next.members)
+      else ownersOf(members),
+      basis: basis(),
+      incarnation: ownProcess,
+      peers: { n: knownPeer(n, it) for n, it in statements }
+    )
+  }
+
+  /// A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
+  /// begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
+  fn basis(): Basis =
+    if isAgreed() or sitesOf(settings.members) subset sharingFile() or unversioned != {} then Shared
+    else if sitesOf(settings.members) meets keys(statements) - sharingFile() then Doubtful
+    else if exists _, it in statements: not it.settings.registry then Shared
+    else if size(settings.members) > 3 then Doubtful
+    else OwnFile
+
+  fn knownPeer(peer: Node, it: Statement): KnownPeer =
+    KnownPeer(
+      incarnation: processes[peer],
+      hasList: if agreesOnList(it.settings) then isAgreed() and hasSameList(it.agreement, agreement)
+      else it.settings.members == inForce().members,
+      expire: it.settings.expire,
+      acquireAfter: it.settings.acquireAfter,
+      hasOtherUnit: it.settings.fractions != settings.fractions,
+      ownedTerm: it.ownedTerm
+    )
+
+  include ticket/members/sessions
+
+  include ticket/members/ballots
+}
