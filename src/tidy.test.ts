@@ -253,6 +253,7 @@ describe('tidy', () => {
       'src/core/index.ts',
       'src/core/generated.ts',
       'conformance/main.ts',
+      'conformance/suites/booth/delay-relay.ts',
       'conformance/suites/live/bench-ring.ts',
     ]
     const byName = new Map(all.map(source => [source.file, source]))
@@ -346,9 +347,9 @@ describe('the pages', () => {
     expect(wrong.map(({ page, to }) => `${page}: ${to}`)).toEqual([])
   })
 
-  test('of the manual are at most 41, besides the changelog', () => {
+  test('of the manual are at most 42, besides the changelog', () => {
     const manual = [...pages.keys()].filter(name => name.startsWith('src/docs/') && name !== 'src/docs/changelog.md')
-    expect(manual.length).toBeLessThanOrEqual(41)
+    expect(manual.length).toBeLessThanOrEqual(42)
   })
 
   test('that the source names exist', () => {

@@ -6,6 +6,7 @@ import { selected } from '../selection.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { clientScenarios } from './clients.ts'
 import { failoverTime } from './failover-time.ts'
+import { memberChangeScenarios } from './member-changes.ts'
 import { migration } from './migration.ts'
 import { mixedScenarios } from './mixed.ts'
 import { replicationScenarios } from './replication.ts'
@@ -17,6 +18,7 @@ const programs = ['boothd', 'setpriv', 'gcc', 'openssl', 'tcpdump', 'nft', 'coro
 /** The longest first. */
 const scenarios: Readonly<Record<string, Scenario>> = {
   ...replicationScenarios,
+  ...memberChangeScenarios,
   migration,
   ...robustnessScenarios,
   ...mixedScenarios,

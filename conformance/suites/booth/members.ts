@@ -12,6 +12,10 @@ import type { Checks } from './scenario.ts'
 
 export const [a, b, arbitrator] = ['127.0.0.11', '127.0.0.12', '127.0.0.13']
 export const addresses: readonly string[] = [a, b, arbitrator]
+/** Members that a scenario may add. */
+export const [c, secondArbitrator, thirdArbitrator] = ['127.0.0.14', '127.0.0.15', '127.0.0.16']
+export const possibleSites: readonly string[] = [a, b, c]
+export const possibleAddresses: readonly string[] = [...addresses, c, secondArbitrator, thirdArbitrator]
 export const port = 19_929
 /** boothd reads 64 bytes of an authfile, and does not trim a binary key. */
 export const key: Buffer = Buffer.from(`${'\xf0'.repeat(63)}\n`, 'latin1')
@@ -20,6 +24,13 @@ export const times = 'expire = 8000ms\nrenewal-freq = 2500ms\ntimeout = 600ms\nr
 const renewalsOverLease = 4
 
 export type Program = 'boothd' | 'muster'
+
+/** A member's booth.conf, its position there, and Muster's program. */
+interface Installation {
+  readonly conf: string
+  readonly position: number
+  readonly main?: string
+}
 
 const nobody = 65_534
 const unprivileged = ['setpriv', '--reuid', String(nobody), '--regid', String(nobody), '--clear-groups']
@@ -56,7 +67,7 @@ export class Members {
     this.#checks = checks
     this.folder = folder
     this.conf = this.file('booth.conf')
-    for (const one of [folder, ...addresses.map(member => this.file(member))]) {
+    for (const one of [folder, ...possibleAddresses.map(member => this.file(member))]) {
       mkdirSync(one, { recursive: true })
       chmodSync(one, 0o1777)
     }
@@ -84,11 +95,21 @@ export class Members {
   }
 
   /** Resolves when the member takes requests. */
-  async start(member: string, program: Program, ...flags: readonly string[]): Promise<void> {
-    const muster = daemonArgs('node', this.conf, addresses.indexOf(member) + 1, this.file(member, 'state'))
+  start(member: string, program: Program, ...flags: readonly string[]): Promise<void> {
+    return this.startFrom({ conf: this.conf, position: addresses.indexOf(member) + 1 }, member, program, flags)
+  }
+
+  async startFrom(
+    installation: Installation,
+    member: string,
+    program: Program,
+    flags: readonly string[],
+  ): Promise<void> {
+    const { conf, position, main = mainProgram } = installation
+    const muster = daemonArgs('node', conf, position, this.file(member, 'state'))
     const words = {
-      boothd: ['boothd', 'daemon', '-S', '-D', '-s', member, '-c', this.conf, '-l', this.file(member, 'lock')],
-      muster: [process.execPath, '--require', this.file('clock.cjs'), mainProgram, ...muster, ...flags],
+      boothd: ['boothd', 'daemon', '-S', '-D', '-s', member, '-c', conf, '-l', this.file(member, 'lock')],
+      muster: [process.execPath, '--require', this.file('clock.cjs'), main, ...muster, ...flags],
     }
     this.#ran[program].add(member)
     const child = this.spawn(member, [...unprivileged, ...words[program]])
@@ -147,11 +168,11 @@ export class Members {
     return textOf(this.file(site, `cib-${ticket}`)).match(/\w+/g) ?? []
   }
 
-  /** Waits until the ticket is granted there, or nowhere. Fails if it is granted at both sites on the way. */
+  /** Waits until the ticket is granted there, or nowhere. Fails if it is granted at two sites on the way. */
   ownedBy(site: string | undefined, ticket = 'shop'): Promise<void> {
     return this.#checks.until(`${ticket} is granted at ${site ?? 'no site'}`, () => {
-      const owners = [a, b].filter(one => this.writes(one, ticket).at(-1) === 'granted')
-      if (owners.length > 1) throw new Error(`${ticket} is granted at both sites`)
+      const owners = possibleSites.filter(one => this.writes(one, ticket).at(-1) === 'granted')
+      if (owners.length > 1) throw new Error(`${ticket} is granted at ${owners.join(' and ')}`)
       return owners[0] === site
     })
   }
@@ -165,6 +186,14 @@ export class Members {
     await this.#checks.until('a lease has passed', () => lost() || this.writes(site).length > after + renewalsOverLease)
     this.#checks.expect(`${site} keeps the ticket`, !lost(), this.log(site).slice(-2000))
     await this.ownedBy(site)
+  }
+
+  /** Drops all packets between these members and the others, until the next call or `isolate`. */
+  split(side: readonly string[]): void {
+    const sides = [side.join(), possibleAddresses.filter(one => !side.includes(one)).join()]
+    this.isolate()
+    for (const [from, to] of [sides, sides.toReversed()])
+      runIn(this.#space, 'iptables', ...`-w -I INPUT -s ${from} -d ${to} -j DROP`.split(' '))
   }
 
   /** Drops the datagrams between this member and the others. Without an argument, heals the network. */
