@@ -38,6 +38,7 @@ import { lockNotes } from './shutdown-locks.ts'
 import { inStandbyOnFail, type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { fullDiskNotes } from './storage.ts'
 import { storageNotes } from './storage-notes.ts'
+import { ticketNotes } from './ticket-notes.ts'
 import { timeZoneNotes } from './time-zone.ts'
 import { unsupportedNotes } from './unsupported.ts'
 import { upgradeNotes, versionNotes } from './versions.ts'
@@ -109,6 +110,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     return health ? { health } : {}
   }
   const absent = replica.cluster.hosts.keys.filter(id => !members.has(id) && !remote.has(nameOf(id))).map(nameOf)
+  const resources = resourceStatuses(replica.cluster, hosts)
   const failStandby = inStandbyOnFail(cib)
   const revision = replicator?.loaded.at(0)?.lineage.at(0)
   return {
@@ -135,7 +137,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...(failStandby.has(host.name) && { standbyOnFail: true }),
       attributes: attributes(host.name),
     })),
-    resources: resourceStatuses(replica.cluster, hosts),
+    resources,
     tickets: Object.fromEntries([...cib.tickets].map(([name, standby]) => [name, standby ? 'standby' : 'granted'])),
     notes: [
       ...versions,
@@ -159,6 +161,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...restartNotes(replica.cluster),
       ...lockNotes(controller),
       ...storageNotes(controller),
+      ...ticketNotes(cib, resources),
       ...timeZoneNotes(controller),
       ...(phase === 'Acting' && lacksQuorum(cib) ? quorumNotes(quorumInfo(node, state), absent) : []),
       ...watchdogNotes(node, state),
