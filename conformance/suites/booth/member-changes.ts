@@ -141,7 +141,7 @@ async function tickets({ registry, members, checks }: Scene): Promise<void> {
   })
 }
 
-/** The CA is replaced to exclude the second site, which goes on trusting both. */
+/** The CA is replaced to exclude the second site, which continues to trust both. */
 async function newAuthority({ registry, members, checks }: Scene): Promise<void> {
   certify(members, 'next')
   const [old, next] = ['tls', 'next'].map(one => readFileSync(members.file(one, a, 'ca.pem'), 'utf8'))

@@ -628,7 +628,7 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   )
   const earlier = highest(new List<Ballot | null>(current(x, facts).values.map(it2 => it2.agreement.accepted)))
   propose(x, earlier !== null ? earlier.members : wantedStep(x, facts))
-  if (!x.asked(32, state.agreement.promised !== null)) return // no change is under way
+  if (!x.asked(32, state.agreement.promised !== null)) return // no change is in progress
   const ballot = state.agreement.promised
   if (ballot !== null) {
     const isPrepared = isQuorum(
@@ -877,7 +877,7 @@ const sites: readonly Site[] = [
   /* 29 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 125, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
   /* 30 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 126, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
   /* 31 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
-  /* 32 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is under way' },
+  /* 32 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
   /* 33 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts)' },
   /* 34 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
   /* 35 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
@@ -956,7 +956,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
   kind: 'machine',
   name: 'RegistryMembers',
   module: 'ticket/members/registry-members',
-  hash: '20ba723ae8a0b0f6aba111f648bce848b3d706bac7e30f23c883ecb4f340ea5f',
+  hash: 'fea6e939de6944dd99e3b862baeb852a482b140cd138abd23b696ff101e4e83a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -11,7 +11,7 @@ mutant FailedStopDemotes of RoleWitness on GateRemembers {
 
 /// A missing agent proves that a known instance has stopped.
 mutant MissingAgentProvesStop of RoleWitness on GateRemembers {
-  change `Some(roleShownBy(o.code)) else None` to `Some(roleShownBy(o.code)) else get({ exitNotInstalled: stopped }, o.code)`
+  change `(o.code)) else None` to `(o.code)) else get({ exitNotInstalled: stopped }, o.code)`
   caught by neverBelow
 }
 

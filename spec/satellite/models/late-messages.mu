@@ -29,7 +29,7 @@ machine OldSessions {
 
 stack RepeatingParents = OrderPort, SatelliteTalker, Parent, OldSessions
 
-/// Two parents, each of which has quorum alone, and a satellite that multicasts. Connections are given up at one end.
+/// Two parents, each of which has quorum alone, and a satellite that multicasts. Connections are closed at one end.
 model SessionsHalfOpen of SatelliteRules {
   nodes parents: 2 of RepeatingParents {
     OrderPort { order: 4, quorum: 1, rejoins: true },

@@ -35,7 +35,7 @@ part of RegistryMembers {
     // A list that any member has accepted may have been chosen.
     let earlier = highest([it.agreement.accepted for _, it in current(facts)])
     propose(if earlier is Some(it) then Some(it.members) else wantedStep(facts))
-    when agreement.promised is Some(ballot) else "no change is under way"
+    when agreement.promised is Some(ballot) else "no change is in progress"
     let isPrepared =
       isQuorum({ n for n, it in binding(facts) where it.promised == Some(ballot) })
         and (earlier ?? ballot).members == ballot.members

@@ -59,7 +59,7 @@ fn isBound(voter: Ticket, up: bool, owner: Node): bool = (if up then voter.promi
 fn wouldCount(owner: Ticket, ack: Ack): bool =
   owner.awaitsLease and ack.request == OfHeartbeat and ack.term == owner.term and ack.round == owner.round
 
-/// Two terms, and a kill of either member. Up to three messages are under way at once, each for any time. The first term ends because
+/// Two terms, and a kill of either member. Up to three messages are in flight at once, each for any time. The first term ends because
 /// its lease expires or its owner is killed.
 model LateAfterExpiry of LeaseClauses {
   world {

@@ -146,7 +146,6 @@ export async function startDaemon(
       serve(more)
     }
     const { close, ...recorder } = traces.open(given.name, given.trace ?? options.trace)
-    serveOwn([{ close }])
     const made: ServedHost = {
       ...openHost(node, { ...options, ...given, system }, recorder, serveOwn, why => {
         log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${why.message}`, 'error')
@@ -156,7 +155,7 @@ export async function startDaemon(
         made.stop(true)
         for (const all of [hosts, unstarted]) all.delete(made)
         services = services.filter(one => !own.includes(one))
-        return Promise.all(own.map(one => one.close?.()))
+        return Promise.all([close(), ...own.map(one => one.close?.())])
       },
     }
     for (const all of [hosts, unstarted]) all.add(made)

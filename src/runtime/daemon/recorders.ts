@@ -50,6 +50,8 @@ export function recorders(
   let stores: readonly TraceStore[] = []
   const verdicts = traceVerdicts(folder, clock, log, () => stores.find(one => one.suspended)?.suspended)
 
+  const closers = new Set<() => Promise<void>>()
+
   function openStore(name: string | undefined, total: number): TraceStore {
     const limit = (): number => total / Math.max(1, stores.length)
     const own = path.join(storeFolder(folder), name === undefined ? 'node' : `ticket.${encodeURIComponent(name)}`)
@@ -67,9 +69,11 @@ export function recorders(
       const store = storeLimit === undefined ? undefined : openStore(name, storeLimit)
       const witness = (file || store) && files === realFiles ? new Witness() : undefined
       const close = async (): Promise<void> => {
+        closers.delete(close)
         await Promise.all([file, store, witness].map(one => one?.close()))
         stores = stores.filter(one => one !== store)
       }
+      closers.add(close)
       return { record: file?.record, rotate: file?.rotate, store, witness, traceTime, close }
     },
     requests: {
@@ -80,6 +84,6 @@ export function recorders(
     },
     status: verdicts.status,
     metrics: verdicts.metrics,
-    close: verdicts.close,
+    close: () => Promise.all([verdicts.close, ...closers].map(close => close())),
   }
 }
