@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '79e92683c0073cebacd3ec534b570e78ffbe1dde91cb9842d95f39249fc74096',
+  hash: '646ba285210fcc1460a95f25949934501c9d5661365a1efd4269cc9ec25140e4',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

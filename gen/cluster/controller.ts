@@ -556,6 +556,7 @@ const PlanInput$ = maker<PlanInput>(
   'hasLeftovers',
   'unfencingFailed',
   'deadManFailed',
+  'roles',
   'rebooting',
   'inGracePeriod',
   'doubted',
@@ -3395,7 +3396,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster/controller/transition.mu:217 */
+/** spec/cluster/controller/transition.mu:218 */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
@@ -3414,7 +3415,7 @@ function computeTransition(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:230 */
+/** spec/cluster/controller/transition.mu:231 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
@@ -3436,11 +3437,11 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(213, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(214, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:247:10'))) {
+    if (x.asked(214, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:248:10'))) {
       const result = confirmsVacancy(x, ticket)
       state.vacant = x.wrote(215, put(state.vacant, ticket, result))
     }
-    if (x.asked(216, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:248:10') && !done2)) {
+    if (x.asked(216, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:249:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3473,7 +3474,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:286)
+ * (spec/cluster/controller/transition.mu:287)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
@@ -3483,7 +3484,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:291:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:292:45').action
   if (x.asked(224, job.task === taskStart && has(state.locks, job.name))) {
     state.locks = x.wrote(225, dropKeys(state.locks, setOf<string>([job.name])))
   }
@@ -3502,7 +3503,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:301:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:302:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -3518,17 +3519,17 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:312)
+ * (spec/cluster/controller/transition.mu:313)
  */
 function fire(x: ControllerWork, id: number): void {
   const { self, state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:313:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:314:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:315:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:316:59'))
         : false,
   )
   if (x.asked(234, hostOf(step) === null || unreachable)) {
@@ -3540,7 +3541,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:322:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:323:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(237, withBegun(state.index, id, step.deed))
@@ -3613,8 +3614,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h7,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:356:52')),
-                'spec/cluster/controller/transition.mu:356:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:357:52')),
+                'spec/cluster/controller/transition.mu:357:9',
               ),
             }),
           }),
@@ -3639,7 +3640,7 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:367 */
+/** spec/cluster/controller/transition.mu:368 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
@@ -3649,7 +3650,7 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:372 */
+/** spec/cluster/controller/transition.mu:373 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
@@ -3662,7 +3663,7 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:380)
+ * (spec/cluster/controller/transition.mu:381)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -3987,6 +3988,7 @@ function planInput(x: ControllerReading): PlanInput {
     hasLeftovers: state.reports.values.some(report => size(report.unprobed) !== 0),
     unfencingFailed: state.unfencingFailed,
     deadManFailed: state.deadManFailed,
+    roles: bindingRoles(x),
     rebooting: nodesBeingRebooted(state.reports),
     inGracePeriod: state.unheard,
     doubted: state.doubted,
@@ -3996,16 +3998,16 @@ function planInput(x: ControllerReading): PlanInput {
   })
 }
 
-/** spec/cluster/controller/transition.mu:269 */
+/** spec/cluster/controller/transition.mu:270 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:271:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:272:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:274:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:275:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -4017,7 +4019,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:280)
+ * (spec/cluster/controller/transition.mu:281)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -4250,61 +4252,61 @@ const sites: readonly Site[] = [
   /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 5, text: 'fencing := requests', field: 'fencing' },
   /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'requests == {}' },
   /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 8, text: 'plan.begins' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 5, text: 'steps := plan.steps', field: 'steps' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 247, column: 10, text: 'vacant[ticket]' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 10, text: 'vacant[ticket] and not done' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 289, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 292, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'h in remotes' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'route != None' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 298, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 301, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 304, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 320, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 331, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 332, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 342, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 346, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 243 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 29, text: 'exposed' },
-  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 351, column: 43, text: 'Some(h) == place()' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 356, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 358, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 359, column: 9, text: 'released := true', field: 'released' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 370, column: 8, text: 'Some(host) == place()' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 370, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 375, column: 8, text: 'Some(host) == place()' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 375, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 382, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 253 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 384, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'plan.begins' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'steps := plan.steps', field: 'steps' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 10, text: 'vacant[ticket]' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 249, column: 10, text: 'vacant[ticket] and not done' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 290, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 293, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 293, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'h in remotes' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'route != None' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 302, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 305, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 307, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 321, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 332, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 333, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 343, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 346, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 243 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 352, column: 29, text: 'exposed' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 352, column: 43, text: 'Some(h) == place()' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 357, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 359, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 360, column: 9, text: 'released := true', field: 'released' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 371, column: 8, text: 'Some(host) == place()' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 371, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 376, column: 8, text: 'Some(host) == place()' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 376, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 383, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 253 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 385, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
   /* 254 */ { kind: 'assign', file, line: 211, column: 5, text: 'inherited := probes', field: 'inherited' },
   /* 255 */ { kind: 'assign', file, line: 212, column: 5, text: 'survived := sameBoot', field: 'survived' },
   /* 256 */ { kind: 'assign', file, line: 214, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
@@ -4598,7 +4600,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'f9b3c30003b3534c3f838d1a15fcab0edd144e376c3927aee23e9716e0ba0911',
+  hash: '7cd87c610b00c92b09bb0f07955c6bd3c08037944c05dfb49fb1063fbaa6f68b',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -827,7 +827,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '1e44e08d4609822a5c83f02b76fd3d381bcda653c39437e8c8ce365baece4123',
+  hash: '4d93571e8cf2b3b71d5e50ba05bc9a594b227d66dedb61658657d43cdb4d5d25',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '31be769a973e8c905e5279f1eb564549db460628edcb32244f09bc7c469af688',
+  hash: '7385ac9be62779a88d87e59f662de09638b508ac5e69355b67d0d34e676296a6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -467,7 +467,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'e06193861e01eebd77fdf8f1851c7049af490cd11417edf817f36faa7dd8df78',
+  hash: '7af2dd9c6339e772e80f186a88ec80e817dcd08523c9207a16b00f75ecbe38ec',
   config: settings.fields,
   phases: [],
   state: rules.state,

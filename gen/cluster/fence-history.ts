@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '55d66496243be3bd2b7484ad7e151d46eb89daa9a579c623aeb620d777b6a9b3',
+  hash: '570626f7be15b97d9eae4c9a3a07e7eca20f75aeef3dea2302f5496f1a67caa6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '258bc7592c500e3b5407d5aff9290888b25995ca735b59674349b029e0bdb0eb',
+  hash: '616f07402073e8ad3c1df98a20429f9fdaec1b11f3b5053a487a08ce9fe99df8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -24,6 +24,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import { hidesFailure, withoutCleanedUp } from '../cluster/cleanup.ts'
 import { type GateMemory, GateMemoryShape, emptyMemory } from '../cluster/gate/memory.ts'
+import { type RoleRecord, RoleRecordShape } from '../cluster/gate/roles.ts'
 import { type Cluster, ClusterShape, type ShutdownLock, ShutdownLockShape, booleanValue } from '../cluster/messages.ts'
 import {
   endsBrokenMigration,
@@ -37,7 +38,7 @@ import {
   withoutOldRoutes,
   withoutPromotableMigrations,
 } from '../cluster/migration.ts'
-import { nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
+import { type Instance, InstanceShape, nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
 import { withNodeHistory } from '../cluster/peers.ts'
 import { withNewcomersBanned } from '../cluster/planner/bans.ts'
 import {
@@ -47,6 +48,7 @@ import {
   withoutFailedStops,
   withoutFencing,
 } from '../cluster/planner/dead-man.ts'
+import { withHiddenRoles } from '../cluster/planner/hidden-roles.ts'
 import { promotionRetry, withPromotionsPaused } from '../cluster/planner/promotions.ts'
 import { type Replan, ReplanShape } from '../cluster/planner/replanning.ts'
 import { probesFirst, withoutAnsweredProbes } from '../cluster/probes-first.ts'
@@ -107,7 +109,7 @@ const { itemAt, replaceAt } = partialOps(file)
  * - `urgent`: a ticket is lost while actions are in flight, or while the cluster is `startingUp` and waits for its nodes.
  * - `hasLeftovers`: a member has yet to probe a resource that its previous daemon may have left active.
  *
- * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:40)
+ * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:42)
  */
 export type PlanInput = Rec & {
   readonly cluster: Cluster
@@ -118,6 +120,7 @@ export type PlanInput = Rec & {
   readonly hasLeftovers: boolean
   readonly unfencingFailed: boolean
   readonly deadManFailed: boolean
+  readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> | null
   readonly rebooting: SortedSet<NodeId>
   readonly inGracePeriod: SortedSet<NodeId>
   readonly doubted: SortedSet<string>
@@ -132,7 +135,7 @@ export type PlanInput = Rec & {
  * - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
  * - `bypassesFencing`: the steps are those of `cluster/planner/dead-man`, whose graph says nothing about unclean nodes.
  * - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
- * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:77)
+ * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:80)
  */
 export type TransitionPlan = Rec & {
   readonly steps: SortedMap<number, Step>
@@ -161,6 +164,13 @@ export const PlanInputShape: RecordShape = {
     { name: 'hasLeftovers', shape: { kind: 'bool' } },
     { name: 'unfencingFailed', shape: { kind: 'bool' } },
     { name: 'deadManFailed', shape: { kind: 'bool' } },
+    {
+      name: 'roles',
+      shape: {
+        kind: 'option',
+        of: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: InstanceShape, of: RoleRecordShape } },
+      },
+    },
     { name: 'rebooting', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'inGracePeriod', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } } },
@@ -202,6 +212,7 @@ const PlanInput$ = maker<PlanInput>(
   'hasLeftovers',
   'unfencingFailed',
   'deadManFailed',
+  'roles',
   'rebooting',
   'inGracePeriod',
   'doubted',
@@ -226,7 +237,7 @@ const TransitionPlan$ = maker<TransitionPlan>(
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const Passes$ = maker<Deed>('kind')
 
-/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:58) */
+/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:61) */
 export function idleInput(cib: Cib): PlanInput {
   return PlanInput$({
     cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
@@ -237,6 +248,7 @@ export function idleInput(cib: Cib): PlanInput {
     hasLeftovers: false,
     unfencingFailed: false,
     deadManFailed: false,
+    roles: null,
     rebooting: emptySet<NodeId>(),
     inGracePeriod: emptySet<NodeId>(),
     doubted: emptySet<string>(),
@@ -246,7 +258,7 @@ export function idleInput(cib: Cib): PlanInput {
   })
 }
 
-/** spec/cluster/planner.mu:91 */
+/** spec/cluster/planner.mu:94 */
 export function planTransition(input2: PlanInput): TransitionPlan {
   const plan = regularPlan(input2)
   const isStuck = input2.protocol >= deadManProtocol &&
@@ -254,7 +266,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
   return isStuck ? stoppingUnfenced(plan, input2) : plan
 }
 
-/** Replaces a plan by the stops for a lost ticket, if any can begin. (spec/cluster/planner.mu:99) */
+/** Replaces a plan by the stops for a lost ticket, if any can begin. (spec/cluster/planner.mu:102) */
 export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): TransitionPlan {
   const cib = withoutFencing(schedulerInput(regular.cluster.cib, alter(input2, { urgent: true })))
   const transition = scheduleWithoutDeadlock(assumingActive(cib))
@@ -286,7 +298,7 @@ export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): Tr
   })
 }
 
-/** spec/cluster/planner.mu:123 */
+/** spec/cluster/planner.mu:126 */
 export function regularPlan(input2: PlanInput): TransitionPlan {
   const cluster = withLocks(input2.cluster, input2.locks)
   const cib = schedulerInput(cluster.cib, input2)
@@ -371,7 +383,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
 
 /**
  * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
- * (spec/cluster/planner.mu:177)
+ * (spec/cluster/planner.mu:180)
  */
 export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
   if (size(input2.doubted) === 0) {
@@ -387,24 +399,29 @@ export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string>
   return union(configured, intersect(input2.doubted, keysOf(input2.memory.unverified)))
 }
 
-/** spec/cluster/planner.mu:185 */
+/** spec/cluster/planner.mu:188 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:189 */
+/** spec/cluster/planner.mu:192 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
     cib2 = withoutCleanedUp(cib2)
   }
+  cib2 = withHiddenRoles(
+    cib2,
+    input2.cluster.hosts,
+    input2.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
+  )
   cib2 = asLastReported(cib2, hostsAmong(input2.cluster, input2.inGracePeriod))
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '200:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '205:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '201:37'), history), '201:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '206:37'), history), '206:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -417,7 +434,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:215) */
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:220) */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -428,7 +445,7 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
 
 /**
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:222)
+ * (spec/cluster/planner.mu:227)
  */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -438,7 +455,7 @@ export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: 
 
 /**
  * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:227)
+ * (spec/cluster/planner.mu:232)
  */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
@@ -463,7 +480,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:243) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:248) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -486,13 +503,13 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:259 */
+/** spec/cluster/planner.mu:264 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:262 */
+/** spec/cluster/planner.mu:267 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -517,7 +534,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:284)
+ * (spec/cluster/planner.mu:289)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -548,7 +565,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:305 */
+/** spec/cluster/planner.mu:310 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '38da78253fd7865b1fc0c20c3f4fc60ce7c42182cbd85d72badd24d0b0617842',
+  hash: '29b69dd4d686cbea72c66ddfd7a2a46ab6a977583c4f0f429cbb3ece09eeee21',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

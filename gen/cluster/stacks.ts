@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '97add1ab2f9b5f8757d91d9fc6574534a51b7a3177c9a9a3878e109f1d36314f',
+  hash: 'cf024fb2ffc69098f240039f0e60204f096fa834c079441e0c517fd0353e85b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

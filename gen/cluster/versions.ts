@@ -279,7 +279,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '17be0f9d5aefc89ae5cdbff5e60d242fc23e5a3a3da1485ffa561d1c3804e3a9',
+  hash: '203052f1f8ac4b14b2b11a37ba4609f4f3269c451d3399c04b051dfc11bf7d86',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -10,6 +10,7 @@ use policy/scheduler: Transition
 use policy/state: SchedulerState
 use cluster/cleanup: hidesFailure, withoutCleanedUp
 use cluster/gate/memory: GateMemory, emptyMemory
+use cluster/gate/roles: RoleTable
 use cluster/messages: Cluster, booleanValue
 use cluster/migration: endsBrokenMigration, endsDanglingMigration, scheduleWithoutDeadlock, withReprobes,
   withReprobesAsStops, withSafeMigrations, withTargetsPrepared, withTargetsStoppedLast, withoutOldRoutes,
@@ -19,6 +20,7 @@ use cluster/outcomes: nodeHistoryOf, withTransientValue
 use cluster/peers: withNodeHistory
 use cluster/planner/bans: withNewcomersBanned
 use cluster/planner/dead-man: hasOperations, outlivesTicket, withFencingOf, withoutFailedStops, withoutFencing
+use cluster/planner/hidden-roles: withHiddenRoles
 use cluster/planner/promotions: PausedPromotions, promotionRetry, withPromotionsPaused
 use cluster/planner/replanning: Replan
 use cluster/probes-first: probesFirst, withoutAnsweredProbes
@@ -46,6 +48,7 @@ type PlanInput = {
   hasLeftovers: bool = false,
   unfencingFailed: bool = false,
   deadManFailed: bool = false,
+  roles: RoleTable? = None,
   rebooting: set<Node>,
   inGracePeriod: set<Node>,
   doubted: set<text>,
@@ -189,6 +192,8 @@ fn hostsAmong(cluster: Cluster, nodes: set<Node>): set<int> = toSet(values(clust
 fn schedulerInput(inout cib: Cib, input: PlanInput) {
   // The scheduler probes a resource only where it sees no history.
   if not input.urgent { withoutCleanedUp(cib) }
+  // The loss of a ticket also applies to an instance whose probe has proved nothing.
+  withHiddenRoles(cib, input.cluster.hosts, input.roles ?? {})
   // A satellite is not fenced during its grace period.
   cib := asLastReported(cib, hostsAmong(input.cluster, input.inGracePeriod))
   // Some resources have to move by stop and start.

@@ -50,7 +50,7 @@ export type RoleRecord = Rec & { readonly role: number; readonly basis: RoleBasi
 
 /**
  * At startup: the instances that earlier daemons may have left active since the machine has booted.
- * (spec/cluster/gate/roles.mu:137)
+ * (spec/cluster/gate/roles.mu:140)
  */
 export type ActiveSinceBoot = Rec & { readonly kind: 'ActiveSinceBoot'; readonly instances: SortedSet<Instance> }
 
@@ -196,16 +196,18 @@ export function roleProvenBy(o: Outcome, waived: boolean): number | null {
   return counts ? get(mapOf<string, number>([[taskStop, stopped], [taskDemote, started]]), o.task) : null
 }
 
+/** Whether the scheduler takes no notice of this failed probe. (spec/cluster/gate/roles.mu:82) */
+export function isMasked(o: Outcome, waived: boolean): boolean {
+  return waived || among<number>(o.code, exitInvalidParameter, exitNotInstalled) || o.status === statusNotInstalled
+}
+
 /**
  * The role that a result allows if it proves none. A failed probe allows any. As in Pacemaker, a missing agent and rejected parameters
  * are no sign of an active instance, but they do not lower the role of one that is known.
- * (spec/cluster/gate/roles.mu:83)
+ * (spec/cluster/gate/roles.mu:87)
  */
 export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): number {
-  const isMasked = waived ||
-    among<number>(o.code, exitInvalidParameter, exitNotInstalled) ||
-    o.status === statusNotInstalled
-  if (o.task === taskMonitor && o.interval === 0 && showsFailure(o) && !isMasked) {
+  if (o.task === taskMonitor && o.interval === 0 && showsFailure(o) && !isMasked(o, waived)) {
     return promoted
   }
   const shown: number = o.task === taskMonitor && o.status === statusDone ? roleShownBy(o.code) : stopped
@@ -214,7 +216,7 @@ export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): num
 
 /**
  * An action or a recurring monitor has ended. `isLatest`: nothing has begun or been seen since.
- * (spec/cluster/gate/roles.mu:93)
+ * (spec/cluster/gate/roles.mu:96)
  */
 export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLatest: boolean): RoleRecord {
   const proven = roleProvenBy(o, waived)
@@ -232,22 +234,22 @@ export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLa
   })
 }
 
-/** spec/cluster/gate/roles.mu:105 */
+/** spec/cluster/gate/roles.mu:108 */
 export function hasPendingAction(entries: List<Outcome>): boolean {
   return entries.items.some(o => isActionEntry(o) && o.status === statusPending)
 }
 
-/** spec/cluster/gate/roles.mu:107 */
+/** spec/cluster/gate/roles.mu:110 */
 export function isRoleResult(o: Outcome): boolean {
   return (isActionEntry(o) || isMonitorEntry(o)) && o.status !== statusPending
 }
 
-/** spec/cluster/gate/roles.mu:108 */
+/** spec/cluster/gate/roles.mu:111 */
 export function isWaived(cib: Cib, history: History, o: Outcome): boolean {
   return isActionEntry(o) && showsFailure(o) && isFailureWaived(cib, history.name, o.task)
 }
 
-/** A result is delivered. `history` has recorded it. (spec/cluster/gate/roles.mu:112) */
+/** A result is delivered. `history` has recorded it. (spec/cluster/gate/roles.mu:115) */
 export function afterDelivery(record: RoleRecord, o: Outcome, history: History, cib: Cib): RoleRecord {
   return isRoleResult(o)
     ? afterEntry(record, o, isWaived(cib, history, o), !hasPendingAction(history.outcomes))
@@ -256,7 +258,7 @@ export function afterDelivery(record: RoleRecord, o: Outcome, history: History, 
 
 /**
  * Applies a reported history, which may have results that were never delivered. It lowers the role only if it `isCurrent`.
- * (spec/cluster/gate/roles.mu:117)
+ * (spec/cluster/gate/roles.mu:120)
  */
 export function afterHistory(record: RoleRecord, history: History, cib: Cib, isCurrent: boolean): RoleRecord {
   let record2: RoleRecord = record
@@ -271,8 +273,8 @@ export function afterHistory(record: RoleRecord, history: History, cib: Cib, isC
   for (const i of indices(results).items) {
     record2 = afterEntry(
       record2,
-      itemAt(results, i, '124:34'),
-      isWaived(cib, history, itemAt(results, i, '124:69')),
+      itemAt(results, i, '127:34'),
+      isWaived(cib, history, itemAt(results, i, '127:69')),
       isSettled && i === size(results) - 1,
     )
   }

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: 'd431dc3a545522b05aaa4b7db36dc4832ae91decc77cd798a7441425f60f193a',
+  hash: '04446427b9c4e588b64853ec7a08323a97e148c6cfb248171da5cc615f3b6c61',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: 'ea03ac03120ceb989652b39f2e8fc6b69bba65bb0feb34431770fe1633ebe4fd',
+  hash: '1e46046fbcd7230e7b60ea1c970d79ae3ed611ea42248da94d17bac9d6ba23e4',
   config: settings.fields,
   phases: [],
   state: rules.state,

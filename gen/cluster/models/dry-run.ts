@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '3ea38f7d9ec769e1a62d0d0c3f2752f649da1efc3f6bc7ccbda748b53ce7a740',
+  hash: '848cb91518a05a7e8686198c5a114b996e541bd2ef0ad205bf0a63d3452942bf',
   config: settings.fields,
   phases: [],
   state: rules.state,

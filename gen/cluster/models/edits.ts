@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '02f85b37cfae5f8cf89dc80b8c678f1fc230d7622259b1140e39d590bbbcbcf2',
+  hash: 'd9bf2b732d0ff2f023444b3eeff3d6ddc44f843b05148084b222f35110064dd2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '27f3b25c784730a0666f77a070579ad3b9e2ae6c26ba55e09b915e8d0f1e3289',
+  hash: 'ec540c95c0192e5b9d18738c18895f3687eb7ecdc6da7b1b3c609e3d18bdb595',
   config: settings.fields,
   phases: [],
   state: rules.state,

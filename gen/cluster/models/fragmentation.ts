@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '2668c9c0c966d1ca0ca879919411ea57f68f103fd72f86b9cd8a8216e4975b1d',
+  hash: 'b8f6e321124af4e9ef856fd907c164be6b6be413d38a0995465f07530361de61',
   config: settings.fields,
   phases: [],
   state: rules.state,

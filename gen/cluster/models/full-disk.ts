@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'aa26e1d19fe506141dc46a64ec081a19f7a806234d65f2a85977d55083149528',
+  hash: '4e32f11299fa7659bb2fb68a66e954c409cd0e1bef75bb47c64bc65eefc002dd',
   config: settings.fields,
   phases: [],
   state: rules.state,

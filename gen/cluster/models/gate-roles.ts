@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: '4b9eca71a5a5782bb274d521aa93747859791554787d494e69707ed8b73b59b2',
+  hash: '9254530d4580acea3e4dc9804b8d4fac45de00afb7775c15f5d8713a983b796e',
   config: settings.fields,
   phases: [],
   state: rules.state,

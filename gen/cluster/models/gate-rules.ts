@@ -833,7 +833,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '3991071f981b604c0ad791405821235700879ed9cd629478100e9346cfc285da',
+  hash: '6ce1f7ad1b01b3140f86b149d444c65ba55c6b5234039b21dff4f06f8cbf768e',
   config: settings.fields,
   phases: [],
   state: rules.state,

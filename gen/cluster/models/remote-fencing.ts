@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'abdb1e701a790c420639ec90a1f3c8456e0670a4ef51ae010e09f0c9f789d1de',
+  hash: 'f98a1f74ec6e3dcdb012fef44ba56b202c968d47af2b627eb4bb6b954358488a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '28d4ad223b0f556ef6236bfae742ac121345ff5485244569bf0f7cd232a79f4c',
+  hash: 'bd818f099e8023424b0fb5214b2fe892145a7fae7c324709a6340860d05b9036',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '9c3cd4f31a1591933b0a7f410f07523cc22a981c5c8bd24c75ff3d455473b7d0',
+  hash: '6d146f76e30828b08b84fce8e45708eddb89a74023c50afcf7084b2aba8260d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '409050952ad11c58567cf53dfc67241155433cc6b08e88a67263e007ed946b1a',
+  hash: 'fa77fe3269c664f23b4219735c1dc81dfebd41ceadbd25a6da972c528fc343b8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: 'ada0c9bcd7a726bb99cc1e9cf8cfafead170a4e04d1d352056c9005278230883',
+  hash: '2436e9c9419ce8794f6a785bb6a8ffc6f96313ad78e881d25073fa6af1da7ba2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '0599da957dadc9f01a7b7c79837b39e944368c782b3795ae66216fe317d4bb9a',
+  hash: '41baaa44c10ed9b6fd5f620a713303511a4310e166393f1b9997a97519bbe3b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

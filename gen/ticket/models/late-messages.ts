@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '867fbe576154d0d68f634e337c0032b528bc4f8a1c74cd0f72e64ff8ad8c13c3',
+  hash: '4f19bfe457da4f4c06a002374ce5b3ffef7546c2aaed4666f189c16de5454e6e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'd864959cab781194765a100c45033e25985a09ea335b694ca9d7b265b19b9e52',
+  hash: '552e22d08d5b2d71fa10a26108c624df675f85bcccce5660f7a22710d6314e1c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '5603188e0c46c6e5d3b36dfdb755e64c7bb2194914c753e9101c95dafaa17305',
+  hash: '834b88f45f2f49fba1e0dc22b7d71c9e2d68d973e0133fbcc8c24534053c8441',
   config: settings.fields,
   phases: [],
   state: rules.state,

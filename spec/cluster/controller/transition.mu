@@ -206,6 +206,7 @@ part of Controller {
       hasLeftovers: exists _, report in reports: report.unprobed != {},
       unfencingFailed: unfencingFailed,
       deadManFailed: deadManFailed,
+      roles: Some(bindingRoles()),
       rebooting: nodesBeingRebooted(reports),
       inGracePeriod: inGracePeriod,
       doubted: doubted,

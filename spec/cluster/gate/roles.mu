@@ -78,11 +78,14 @@ fn roleProvenBy(o: OpHistoryEntry, waived: bool): int? {
   return if counts then get({ taskStop: stopped, taskDemote: started }, o.task) else None
 }
 
+/// Whether the scheduler takes no notice of this failed probe.
+fn isMasked(o: OpHistoryEntry, waived: bool): bool =
+  waived or o.code in { exitInvalidParameter, exitNotInstalled } or o.status == statusNotInstalled
+
 /// The role that a result allows if it proves none. A failed probe allows any. As in Pacemaker, a missing agent and rejected parameters
 /// are no sign of an active instance, but they do not lower the role of one that is known.
 fn roleAllowedBy(o: OpHistoryEntry, waived: bool, before: int): int {
-  let isMasked = waived or o.code in { exitInvalidParameter, exitNotInstalled } or o.status == statusNotInstalled
-  if o.task == taskMonitor and o.interval == 0 and showsFailure(o) and not isMasked {
+  if o.task == taskMonitor and o.interval == 0 and showsFailure(o) and not isMasked(o, waived) {
     return promoted
   }
   let shown = if o.task == taskMonitor and o.status == statusDone then roleShownBy(o.code) else stopped

@@ -339,6 +339,7 @@ mutant OneNodeTimesLease of Leases on PairLease {
 /// A revocation counts before the resources have stopped.
 mutant VacantAtOnce of Controller on PairRevokes {
   change `not urgent and isVacated(work, plan.graph, ticket)` to `true`
+  change `return holders == {}` to `return true`
   caught by vacantMeansStopped
 }
 

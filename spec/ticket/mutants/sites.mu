@@ -63,5 +63,6 @@ mutant GrantSurvivesReboot of SiteCluster on SitesReboot {
 /// The cluster reports the stop when it has scheduled it.
 mutant ReportsStopEarly of Controller on SitesController {
   change `isVacated(work, plan.graph, ticket)` to `true`
+  change `return holders == {}` to `return true`
   caught by once
 }

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '38902916d97710e114318520b191b97f34f6f281e45e67ebe01ed5bd475ffffa',
+  hash: '24f9397d7f38eda35ca53952e3b99ca23965e52f64d3d2f2f63a29925e35ad38',
   config: settings.fields,
   phases: [],
   state: rules.state,
