@@ -15,7 +15,7 @@ import { isRunning, type Machine, type Site } from './world.ts'
 
 /* These functions read the daemons' own state. The simulation never uses them to learn where a resource runs. */
 
-function controllerAt(machine: Machine): ControllerState | undefined {
+export function controllerAt(machine: Machine): ControllerState | undefined {
   const host = machine.processes.get('node')?.host
   const at = host?.node.stack.machines.findIndex(one => one.name === 'Controller') ?? -1
   return host?.state()[at] as ControllerState | undefined

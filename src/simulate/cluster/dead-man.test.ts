@@ -51,19 +51,30 @@ test('a ring with a member of an earlier release only tries to fence', async () 
   expect(await play('Started', [], new Map([['a3', 70_000]]))).toBe('two sites')
 })
 
-test.each(['stop', 'fence'])('loss-policy=%s reaches an instance that a probe without an agent has hidden', async lossPolicy => {
-  const { setup: kept, seed } = keptRun('slow-notification')
-  const sites = kept.sites.map(site => ({ ...site, cib: site.cib.replace('loss-policy="stop"', `loss-policy="${lossPolicy}"`) }))
-  const faults: Fault[] = [
-    { at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 },
-    { at: 10_000, kind: 'agent-missing', action: 'probe', subject: 'shop', on: all, ms: 70_000 },
-    { at: 11_000, kind: 'cleanup', subject: 'shop', on: ['a1'], ms: 0 },
-    { at: 15_000, kind: 'partition', on: all, ms: 60_000 },
-    { at: 85_000, kind: 'cleanup', subject: 'shop', on: ['a1'], ms: 0 },
-  ]
-  const lines: string[] = []
-  const trial = { spec, setup: { ...kept, sites, booth: { ...kept.booth, lossPolicy } }, facts: sites.map(factsOf), seed }
-  const { violation, excused } = await runSchedule(trial, faults, line => lines.push(line))
-  expect([violation, excused]).toEqual([undefined, 0])
-  expect(lines.join('\n')).toMatch(/not installed.*b1: \[shop is promoted\]/is)
-})
+test.each(['stop', 'fence'])(
+  'loss-policy=%s reaches an instance that a probe without an agent has hidden',
+  async lossPolicy => {
+    const { setup: kept, seed } = keptRun('slow-notification')
+    const sites = kept.sites.map(site => ({
+      ...site,
+      cib: site.cib.replace('loss-policy="stop"', `loss-policy="${lossPolicy}"`),
+    }))
+    const faults: Fault[] = [
+      { at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 },
+      { at: 10_000, kind: 'agent-missing', action: 'probe', subject: 'shop', on: all, ms: 70_000 },
+      { at: 11_000, kind: 'cleanup', subject: 'shop', on: ['a1'], ms: 0 },
+      { at: 15_000, kind: 'partition', on: all, ms: 60_000 },
+      { at: 85_000, kind: 'cleanup', subject: 'shop', on: ['a1'], ms: 0 },
+    ]
+    const lines: string[] = []
+    const trial = {
+      spec,
+      setup: { ...kept, sites, booth: { ...kept.booth, lossPolicy } },
+      facts: sites.map(factsOf),
+      seed,
+    }
+    const { violation, excused } = await runSchedule(trial, faults, line => lines.push(line))
+    expect([violation, excused]).toEqual([undefined, 0])
+    expect(lines.join('\n')).toMatch(/not installed.*b1: \[shop is promoted\]/is)
+  },
+)

@@ -96,3 +96,14 @@ test('a site does not report a ticket as vacated while a role is remembered', as
   expect([answers[2].stopped, answers[4].stopped]).toEqual([false, true])
   expect(log).toContain('the gate holds back the ticket shop: address may still be active on a1')
 })
+
+test('the gate still refuses if the holder loses power after its shutdown', async () => {
+  const { violation, log } = await play([
+    refresh,
+    restart('a1'),
+    { at: 18_000, kind: 'power-off', on: ['a1'], ms: 30_000 },
+    { ...refresh, at: 25_000 },
+  ])
+  expect(violation).toBeUndefined()
+  expect(log.split('a1: [is off]')[1].split('a1: [boots]')[0]).toMatch(refusal)
+})

@@ -17,7 +17,7 @@ import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
 import { type ExpectedCount, runnableIn } from './runnable.ts'
 import { reachDevices } from './setup.ts'
-import { memberShowingTrouble } from './trouble.ts'
+import { memberShowingTrouble, retiredWithTrouble } from './trouble.ts'
 import { faultOn, isRunning, type Machine, type Site, setPower, violate, type World } from './world.ts'
 
 /** A machine is idle only if no agent, except recurring monitors, has ended on it for this time. */
@@ -75,13 +75,16 @@ export function hasRecovered(world: World, { oracle, operator, canFence }: Witne
 
 /** Has the operator clean up the failures of the troubled resource. Returns whether there are any. */
 function cleansUpTrouble(world: World, operator: Operator): boolean {
+  const retired = retiredWithTrouble(world)
+  if (retired && !operator.waiting())
+    operator.command({ at: world.clock.now(), kind: 'confirm-fenced', on: [retired.name] }, retired)
   const member = memberShowingTrouble(world)
   if (member && !operator.waiting())
     operator.command(
       { at: world.clock.now(), kind: 'cleanup', on: [member.name], subject: world.setup.troubled as string },
       member,
     )
-  return member !== undefined
+  return member !== undefined || retired !== undefined
 }
 
 /** Such a node has each node that joins it fenced first, so the operator resets it, as the manual says. */

@@ -1,6 +1,7 @@
 import type { ActivationRefused } from '../../../gen/cluster/gate.ts'
 import { showsFailure } from '../../../gen/cluster/outcomes.ts'
-import { clusterAt, isQuorate, isSettled } from './daemon-state.ts'
+import { nameIn } from '../../runtime/resources/cluster.ts'
+import { clusterAt, controllerAt, isQuorate, isSettled } from './daemon-state.ts'
 import type { Machine, World } from './world.ts'
 
 /* The checks' allowances for the `troubled` resource of a setup. */
@@ -13,7 +14,22 @@ export function isDueToTrouble(
   if (job.name !== setup.troubled) return false
   const isLocal = refusal.kind === 'WrongRole' || refusal.kind === 'ActiveWhileIsolated'
   const holders = refusal.kind === 'MayBeActiveOn' ? refusal.nodes.items : isLocal ? [node] : []
-  return [...machines, ...satellites].some(one => holders.includes(one.nodeid) && one.health.get(job.name)?.hasFailed)
+  // The cluster does not notice that a node has lost power after its shutdown.
+  const hasFailed = (one: Machine): boolean | undefined =>
+    one.health.get(job.name)?.hasFailed ?? one.failedAtPowerOff?.includes(job.name)
+  return [...machines, ...satellites].some(one => holders.includes(one.nodeid) && hasFailed(one))
+}
+
+/** A machine that was unplugged for good with a failed instance, which the gate still remembers. */
+export function retiredWithTrouble({ setup: { troubled = '' }, machines }: World): Machine | undefined {
+  const remembers = (member: Machine, { nodeid, name }: Machine): boolean => {
+    const controller = controllerAt(member)
+    return controller?.roles.has(nodeid) === true && nameIn(controller.replica.cluster, nodeid) === name
+  }
+  return machines.find(
+    old =>
+      old.retired && !old.on && old.failedAtPowerOff?.includes(troubled) && machines.some(one => remembers(one, old)),
+  )
 }
 
 /** A settled member that still shows a failure of the resource. */

@@ -102,6 +102,8 @@ export interface Machine {
   busyAt: number
   /** When a daemon last continued after SIGSTOP. */
   resumedAt: number
+  /** The resources that were in a failed state when it last lost power. */
+  failedAtPowerOff?: readonly string[]
   /** The name of its booth.conf in `registryFiles`, once an operator has edited it. */
   boothFile?: string
 }
@@ -350,6 +352,11 @@ export function setPower(world: World, machine: Machine, on: boolean): void {
     for (const process of machine.processes.values()) endProcess(world, process)
     for (const agent of machine.agents) agent.kill()
     machine.resources.clear()
+    const failed = [...machine.health].flatMap(([name, { hasFailed }]) => (hasFailed ? [name] : []))
+    machine.failedAtPowerOff = [
+      ...failed,
+      ...(machine.failedAtPowerOff ?? []).filter(name => !machine.health.has(name)),
+    ]
     machine.health.clear()
     machine.revivals.clear()
     machine.disk.losePower()
