@@ -3414,7 +3414,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket/ticket',
-  hash: '155714af52344d18db099d8b6d050affa160c48461eaf1a2a63b6f33138a74aa',
+  hash: 'b527e1c28e86db883ab4a73182de06b24ecc17f89bbcf0c7e18749bf5f126e0d',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

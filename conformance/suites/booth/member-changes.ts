@@ -105,7 +105,7 @@ async function procedures({ registry, members, checks, install }: Scene): Promis
   await members.ownedBy(b)
 }
 
-async function tickets({ registry, members, checks }: Scene): Promise<void> {
+async function tickets({ registry, members, checks, install }: Scene): Promise<void> {
   const both = `${shop}ticket = "mail"\n${times}`
   await members.keeps(a, async () => {
     await registry.reload([a], addresses, both)
@@ -121,14 +121,24 @@ async function tickets({ registry, members, checks }: Scene): Promise<void> {
     await registry.run(b, 'ticket revoke mail')
     await registry.reload([b, a, arbitrator], addresses)
     checks.expect('the ticket is gone', !(await registry.run(a, 'ticket list')).includes('mail'))
-    await registry.reload(addresses, addresses, both)
+    const replaced = [a, b, thirdArbitrator]
+    await registry.reload([a, b], replaced)
+    await install([thirdArbitrator], replaced)
+    await registry.agreeOn(replaced)
+    await members.logs(arbitrator, /If it is retired, stop it/)
+    await registry.reload([b], replaced, both)
+    await registry.agreeOn(replaced, [b])
+    await registry.reload([a, thirdArbitrator], replaced, both)
+    await registry.agreeOn(replaced)
     checks.matches('it returns as it was', await registry.run(b, 'ticket list'), /mail: nobody, term \d+, revoked/)
 
-    registry.write(b, [a, b, c, secondArbitrator, thirdArbitrator], both)
+    registry.write(b, five, both)
     await registry.refuses(b, 'reload', /would be a majority by themselves. First add only one/)
     registry.write(b, addresses, `${both}expires = 3`)
     await registry.refuses(b, 'reload', /booth.conf:\d+:1: .*unknown key expires/)
-    registry.write(b, addresses, both.replace('3500ms', '9500ms'))
+    registry.write(b, replaced, both.replace('3500ms', '0'))
+    await registry.refuses(b, 'reload', /needs acquire-after above 0/)
+    registry.write(b, replaced, both.replace('3500ms', '9500ms'))
     checks.matches(
       'a reload names what it cannot apply',
       await registry.run(b, 'reload'),

@@ -285,7 +285,7 @@ export function isRelated(
   file2: SortedMap<NodeId, Seat>,
 ): boolean {
   return size(intersect(keysOf(theirs), union(keysOf(own.members), keysOf(file2)))) > 1 ||
-    own.version === noVersion && has(sitesOf(theirs), peer)
+    own.version < firstVersion && has(sitesOf(theirs), peer)
 }
 
 /** spec/ticket/members/lists.mu:86 */

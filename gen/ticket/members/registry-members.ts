@@ -274,7 +274,7 @@ function react(name: string): Reaction<RegistryMembersWork> {
 /** spec/ticket/members/registry-members.mu:60 */
 function onMemberStarted(
   x: RegistryMembersWork,
-  { settings: given2, incarnation, restored, wasInUse, sibling }: MemberStarted,
+  { settings: given2, incarnation, restored, wasInUse, sibling, isAdded }: MemberStarted,
 ): void {
   const { config, state } = x
   state.settings = x.wrote(41, given2)
@@ -287,36 +287,39 @@ function onMemberStarted(
     found(x, firstVersion, state.settings.members)
   }
   if (sibling !== null) {
+    if (x.asked(47, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
+      adopt(x, tentativeVersion, sibling)
+    }
     found(x, tentativeVersion, sibling)
   } else {}
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:69 */
+/** spec/ticket/members/registry-members.mu:74 */
 function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: SettingsReloaded): void {
   const { state } = x
-  state.settings = x.wrote(47, given2)
-  state.mayPropose = x.wrote(48, true)
+  state.settings = x.wrote(48, given2)
+  state.mayPropose = x.wrote(49, true)
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:74 */
+/** spec/ticket/members/registry-members.mu:79 */
 function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: AgreementStored): void {
   const { state } = x
-  state.inCluster = x.wrote(49, stored)
+  state.inCluster = x.wrote(50, stored)
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:78 */
+/** spec/ticket/members/registry-members.mu:83 */
 function onStanding(x: RegistryMembersWork, { principal }: Standing): void {
   const { state } = x
-  if (!x.asked(50, principal !== state.actsForSite)) return x.refuse(50) // nothing has changed
-  state.actsForSite = x.wrote(51, principal)
-  state.polled = x.wrote(52, keysOf(state.contacts))
+  if (!x.asked(51, principal !== state.actsForSite)) return x.refuse(51) // nothing has changed
+  state.actsForSite = x.wrote(52, principal)
+  state.polled = x.wrote(53, keysOf(state.contacts))
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:84 */
+/** spec/ticket/members/registry-members.mu:89 */
 function onElected(x: RegistryMembersWork): void {
   const { state } = x
   found(x, tentativeVersion, state.settings.members)
@@ -325,7 +328,7 @@ function onElected(x: RegistryMembersWork): void {
 
 /**
  * The version skips one, which the absent members may have chosen.
- * (spec/ticket/members/registry-members.mu:90)
+ * (spec/ticket/members/registry-members.mu:95)
  */
 function onForceMembers(x: RegistryMembersWork): void {
   const { state } = x
@@ -333,7 +336,7 @@ function onForceMembers(x: RegistryMembersWork): void {
   const isDue = agreesOnList(state.settings) &&
     (!same(state.agreement.members, state.settings.members) ||
       state.statements.values.some(it => !same(it.agreement.members, state.settings.members)))
-  if (x.asked(53, isDue && size(missing) === 0)) {
+  if (x.asked(54, isDue && size(missing) === 0)) {
     adopt(
       x,
       int(
@@ -342,10 +345,10 @@ function onForceMembers(x: RegistryMembersWork): void {
             List.of<number>(state.agreement.version),
             new List<number>(state.statements.values.map(it2 => it2.agreement.version)),
           ),
-          '98:13',
+          '103:13',
         ) +
           2,
-        '98:13',
+        '103:13',
       ),
       state.settings.members,
     )
@@ -354,25 +357,25 @@ function onForceMembers(x: RegistryMembersWork): void {
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:123 */
+/** spec/ticket/members/registry-members.mu:128 */
 function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
   const { state } = x
   learnList(x)
-  if (x.asked(54, isAgreed(x) && state.actsForSite)) {
+  if (x.asked(55, isAgreed(x) && state.actsForSite)) {
     takePartInBallot(x, facts)
   }
   publish(x, facts)
   // nothing has changed for the election
-  if (!x.asked(55, !same(state.published, electorateNow(x)))) return x.refuse(55)
-  state.published = x.wrote(56, electorateNow(x))
+  if (!x.asked(56, !same(state.published, electorateNow(x)))) return x.refuse(56)
+  state.published = x.wrote(57, electorateNow(x))
   x.emit(ElectorateChanged$({ kind: 'ElectorateChanged', electorate: electorateNow(x) }))
 }
 
 /** spec/ticket/members/sessions.mu:28 */
 function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(57, has(keysOf(state.contacts), peer))) return x.refuse(57) // the sender is no member
-  state.owed = x.wrote(58, union(state.owed, setOf<NodeId>([peer])))
+  if (!x.asked(58, has(keysOf(state.contacts), peer))) return x.refuse(58) // the sender is no member
+  state.owed = x.wrote(59, union(state.owed, setOf<NodeId>([peer])))
   askPeer(x, peer)
 }
 
@@ -384,32 +387,32 @@ function onMemberStatement(
 ): void {
   const { self, state } = x
   // the sender is no other member
-  if (!x.asked(59, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(59)
-  state.echoes = x.wrote(60, put(state.echoes, peer, challenge))
+  if (!x.asked(60, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(60)
+  state.echoes = x.wrote(61, put(state.echoes, peer, challenge))
   const isKnown = get(state.processes, peer) === challenge.incarnation
   const isFresh: boolean = echo !== null
     ? same(echo, challengeTo(x, peer)) || isKnown && echo.incarnation === state.ownProcess
     : false
-  if (x.asked(61, !isFresh)) {
-    state.polled = x.wrote(62, union(state.polled, setOf<NodeId>([peer])))
+  if (x.asked(62, !isFresh)) {
+    state.polled = x.wrote(63, union(state.polled, setOf<NodeId>([peer])))
   } else if (x.asked(
-    63,
+    64,
     !isKnown ||
       statement.agreement.version >=
         valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:42:61').agreement.version,
   )) {
-    if (x.asked(64, !isKnown)) {
+    if (x.asked(65, !isKnown)) {
       state.sessions = x.wrote(
-        65,
+        66,
         put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:43:42')),
       )
     }
-    state.processes = x.wrote(66, put(state.processes, peer, challenge.incarnation))
-    state.statements = x.wrote(67, put(state.statements, peer, statement))
-    state.unversioned = x.wrote(68, without(state.unversioned, setOf<NodeId>([peer])))
+    state.processes = x.wrote(67, put(state.processes, peer, challenge.incarnation))
+    state.statements = x.wrote(68, put(state.statements, peer, statement))
+    state.unversioned = x.wrote(69, without(state.unversioned, setOf<NodeId>([peer])))
   }
-  if (x.asked(69, asks)) {
-    state.owed = x.wrote(70, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(70, asks)) {
+    state.owed = x.wrote(71, union(state.owed, setOf<NodeId>([peer])))
   }
   review(x)
 }
@@ -422,8 +425,8 @@ function onMyIndex(x: RegistryMembersWork, { incarnation }: MyIndex, peer: NodeI
 /** spec/ticket/members/sessions.mu:54 */
 function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(71, has(keysOf(state.contacts), peer))) return x.refuse(71) // the sender is no member
-  if (x.asked(72, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
+  if (!x.asked(72, has(keysOf(state.contacts), peer))) return x.refuse(72) // the sender is no member
+  if (x.asked(73, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
     found(x, firstVersion, state.settings.members)
     review(x)
   }
@@ -433,12 +436,12 @@ function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: N
 /** spec/ticket/members/sessions.mu:91 */
 function onRestate(x: RegistryMembersWork): void {
   const { state } = x
-  state.polled = x.wrote(73, without(keysOf(state.contacts), state.unversioned))
-  state.mayPropose = x.wrote(74, true)
+  state.polled = x.wrote(74, without(keysOf(state.contacts), state.unversioned))
+  state.mayPropose = x.wrote(75, true)
   review(x)
 }
 
-/** Stores a first list. (spec/ticket/members/registry-members.mu:107) */
+/** Stores a first list. (spec/ticket/members/registry-members.mu:112) */
 function found(x: RegistryMembersWork, version: number, members: SortedMap<NodeId, Seat>): void {
   const { state } = x
   // there is a list, or none is needed
@@ -446,7 +449,7 @@ function found(x: RegistryMembersWork, version: number, members: SortedMap<NodeI
   adopt(x, version, members)
 }
 
-/** spec/ticket/members/registry-members.mu:112 */
+/** spec/ticket/members/registry-members.mu:117 */
 function adopt(x: RegistryMembersWork, version: number, members: SortedMap<NodeId, Seat>): void {
   const { state } = x
   state.agreement = x.wrote(1, Agreement$({ version, members, promised: null, accepted: null }))
@@ -455,7 +458,7 @@ function adopt(x: RegistryMembersWork, version: number, members: SortedMap<NodeI
 
 /**
  * Acts on all that is known. The state of the lease is read first, in the same step.
- * (spec/ticket/members/registry-members.mu:118)
+ * (spec/ticket/members/registry-members.mu:123)
  */
 function review(x: RegistryMembersWork): void {
   const { state } = x
@@ -469,7 +472,7 @@ function review(x: RegistryMembersWork): void {
 
 /**
  * Two lists have the same version only if they were founded apart. The operator then chooses one, by the file.
- * (spec/ticket/members/registry-members.mu:133)
+ * (spec/ticket/members/registry-members.mu:138)
  */
 function learnList(x: RegistryMembersWork): void {
   const { state } = x
@@ -490,7 +493,7 @@ function learnList(x: RegistryMembersWork): void {
   }
 }
 
-/** spec/ticket/members/registry-members.mu:147 */
+/** spec/ticket/members/registry-members.mu:152 */
 function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { self, state } = x
   const addresses = mapValues(merge(inForce(x).members, state.settings.members), seat => seat.address)
@@ -693,7 +696,7 @@ function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement 
   })
 }
 
-/** spec/ticket/members/registry-members.mu:104 */
+/** spec/ticket/members/registry-members.mu:109 */
 function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId> {
   return union(
     setOf<NodeId>([self]),
@@ -705,7 +708,7 @@ function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId>
   )
 }
 
-/** spec/ticket/members/registry-members.mu:161 */
+/** spec/ticket/members/registry-members.mu:166 */
 function electorateNow(x: RegistryMembersReading): Electorate {
   const { state } = x
   const members = inForce(x).members
@@ -726,7 +729,7 @@ function electorateNow(x: RegistryMembersReading): Electorate {
 /**
  * A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
  * begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
- * (spec/ticket/members/registry-members.mu:177)
+ * (spec/ticket/members/registry-members.mu:182)
  */
 function basis(x: RegistryMembersReading): Basis {
   const { state } = x
@@ -739,11 +742,11 @@ function basis(x: RegistryMembersReading): Basis {
             : size(state.settings.members) > 3 ? 'Doubtful' : 'OwnFile'
 }
 
-/** spec/ticket/members/registry-members.mu:184 */
+/** spec/ticket/members/registry-members.mu:189 */
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
-    incarnation: valueAt(state.processes, peer, '186:20'),
+    incarnation: valueAt(state.processes, peer, '191:20'),
     hasList: agreesOnList(it.settings)
       ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
       : same(it.settings.members, inForce(x).members),
@@ -845,15 +848,15 @@ const settings: Settings<RegistryMembersConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 108, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
-  /* 1 */ { kind: 'assign', file, line: 113, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
-  /* 2 */ { kind: 'assign', file, line: 114, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 3 */ { kind: 'when', file, line: 119, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
-  /* 4 */ { kind: 'if', file, line: 120, column: 8, text: 'agreesOnList(settings)' },
-  /* 5 */ { kind: 'if', file, line: 142, column: 10, text: 'isLater or isChosen' },
-  /* 6 */ { kind: 'if', file, line: 144, column: 8, text: 'keys(settings.members) subset sharingFile()' },
-  /* 7 */ { kind: 'if', file, line: 150, column: 8, text: 'addresses != contacts' },
-  /* 8 */ { kind: 'assign', file, line: 153, column: 5, text: 'contacts := addresses', field: 'contacts' },
+  /* 0 */ { kind: 'when', file, line: 113, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
+  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
+  /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 3 */ { kind: 'when', file, line: 124, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
+  /* 4 */ { kind: 'if', file, line: 125, column: 8, text: 'agreesOnList(settings)' },
+  /* 5 */ { kind: 'if', file, line: 147, column: 10, text: 'isLater or isChosen' },
+  /* 6 */ { kind: 'if', file, line: 149, column: 8, text: 'keys(settings.members) subset sharingFile()' },
+  /* 7 */ { kind: 'if', file, line: 155, column: 8, text: 'addresses != contacts' },
+  /* 8 */ { kind: 'assign', file, line: 158, column: 5, text: 'contacts := addresses', field: 'contacts' },
   /* 9 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 66, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
   /* 10 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 68, column: 18, text: 'incarnation != 0' },
   /* 11 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 69, column: 22, text: 'incarnation != 0' },
@@ -892,34 +895,35 @@ const sites: readonly Site[] = [
   /* 44 */ { kind: 'if', file, line: 64, column: 8, text: 'config.storesInCluster' },
   /* 45 */ { kind: 'assign', file, line: 64, column: 33, text: 'inCluster := restored', field: 'inCluster' },
   /* 46 */ { kind: 'if', file, line: 65, column: 8, text: 'wasInUse' },
-  /* 47 */ { kind: 'assign', file, line: 70, column: 5, text: 'settings := given', field: 'settings' },
-  /* 48 */ { kind: 'assign', file, line: 71, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 49 */ { kind: 'assign', file, line: 75, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
-  /* 50 */ { kind: 'when', file, line: 79, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
-  /* 51 */ { kind: 'assign', file, line: 80, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
-  /* 52 */ { kind: 'assign', file, line: 81, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 53 */ { kind: 'if', file, line: 97, column: 8, text: 'isDue and missing == {}' },
-  /* 54 */ { kind: 'if', file, line: 125, column: 8, text: 'isAgreed() and actsForSite' },
-  /* 55 */ { kind: 'when', file, line: 127, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
-  /* 56 */ { kind: 'assign', file, line: 128, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
-  /* 57 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 29, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 58 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 30, column: 5, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 59 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 35, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
-  /* 60 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 36, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
-  /* 61 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 40, column: 8, text: 'not isFresh' },
-  /* 62 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 41, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 63 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 42, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
-  /* 64 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 43, column: 10, text: 'not isKnown' },
-  /* 65 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 43, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
-  /* 66 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 44, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
-  /* 67 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 45, column: 7, text: 'statements[peer] := statement', field: 'statements' },
-  /* 68 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
-  /* 69 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 48, column: 8, text: 'asks' },
-  /* 70 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 71 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 55, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 72 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
-  /* 73 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 92, column: 5, text: 'polled := keys(contacts) - unversioned', field: 'polled' },
-  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 93, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 47 */ { kind: 'if', file, line: 67, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
+  /* 48 */ { kind: 'assign', file, line: 75, column: 5, text: 'settings := given', field: 'settings' },
+  /* 49 */ { kind: 'assign', file, line: 76, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 50 */ { kind: 'assign', file, line: 80, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
+  /* 51 */ { kind: 'when', file, line: 84, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
+  /* 52 */ { kind: 'assign', file, line: 85, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
+  /* 53 */ { kind: 'assign', file, line: 86, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 54 */ { kind: 'if', file, line: 102, column: 8, text: 'isDue and missing == {}' },
+  /* 55 */ { kind: 'if', file, line: 130, column: 8, text: 'isAgreed() and actsForSite' },
+  /* 56 */ { kind: 'when', file, line: 132, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
+  /* 57 */ { kind: 'assign', file, line: 133, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
+  /* 58 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 29, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 59 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 30, column: 5, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 60 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 35, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
+  /* 61 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 36, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
+  /* 62 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 40, column: 8, text: 'not isFresh' },
+  /* 63 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 41, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 64 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 42, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
+  /* 65 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 43, column: 10, text: 'not isKnown' },
+  /* 66 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 43, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
+  /* 67 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 44, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
+  /* 68 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 45, column: 7, text: 'statements[peer] := statement', field: 'statements' },
+  /* 69 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
+  /* 70 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 48, column: 8, text: 'asks' },
+  /* 71 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 72 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 55, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 73 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
+  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 92, column: 5, text: 'polled := keys(contacts) - unversioned', field: 'polled' },
+  /* 75 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 93, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
 ]
 
 const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
@@ -956,7 +960,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
   kind: 'machine',
   name: 'RegistryMembers',
   module: 'ticket/members/registry-members',
-  hash: 'fea6e939de6944dd99e3b862baeb852a482b140cd138abd23b696ff101e4e83a',
+  hash: '90200c1cd59159a401567ac464bde035828c9cbec50226e316eb2dc6c45e47eb',
   config: settings.fields,
   phases: [],
   state: rules.state,

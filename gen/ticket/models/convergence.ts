@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '41baaa44c10ed9b6fd5f620a713303511a4310e166393f1b9997a97519bbe3b6',
+  hash: '70530f1d23f9d1265365944d7ac79253ffdf29a079b8b886a8c7d4595309c609',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '4f19bfe457da4f4c06a002374ce5b3ffef7546c2aaed4666f189c16de5454e6e',
+  hash: '9c61115707073b7b5e1de67a2c3e1f2a34771f9fe3b87f6242d37c75b1c1ea7d',
   config: settings.fields,
   phases: [],
   state: rules.state,

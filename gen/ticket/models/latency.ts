@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '552e22d08d5b2d71fa10a26108c624df675f85bcccce5660f7a22710d6314e1c',
+  hash: 'be29bd8ae51c1db32e1f098724691eaac77c77a118de68a76c2495c7bb04fa72',
   config: settings.fields,
   phases: [],
   state: rules.state,

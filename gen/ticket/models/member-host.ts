@@ -46,7 +46,15 @@ export const EditFileShape: RecordShape = {
 
 const Seat$ = maker<Seat>('address', 'role')
 const Agreement$ = maker<Agreement>('version', 'members', 'promised', 'accepted')
-const MemberStarted$ = maker<MemberStarted>('kind', 'settings', 'incarnation', 'restored', 'wasInUse', 'sibling')
+const MemberStarted$ = maker<MemberStarted>(
+  'kind',
+  'settings',
+  'incarnation',
+  'restored',
+  'wasInUse',
+  'sibling',
+  'isAdded',
+)
 const SettingsReloaded$ = maker<SettingsReloaded>('kind', 'settings')
 const MemberSettings$ = maker<MemberSettings>(
   'members',
@@ -132,6 +140,7 @@ function onStart(x: MemberHostWork): void {
       : null,
     wasInUse: false,
     sibling: null,
+    isAdded: false,
   }))
 }
 
@@ -197,7 +206,7 @@ export const MemberHost: Machine<MemberHostConfig, MemberHostState, {
   kind: 'machine',
   name: 'MemberHost',
   module: 'ticket/models/member-host',
-  hash: '64a1e59465b73787364b696de956be4525abcc5c99a266df9b01567f1419ab61',
+  hash: '534696fbf026b94e4d54283b03b513d789a1645f6c4c8d017ac0f0c9fd1a1350',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -239,7 +239,7 @@ export const BareLease: Machine<BareLeaseConfig, BareLeaseState, {
   kind: 'machine',
   name: 'BareLease',
   module: 'ticket/models/members',
-  hash: 'f3219f998040501d372893a3d85fcc424cc9b8b0120615576fd8dac78f8eb524',
+  hash: '389ccfa32e0b3a08375dd0bd97ac04df012723245a9a897636cc65c1497f6a52',
   config: settings.fields,
   phases: [],
   state: rules.state,

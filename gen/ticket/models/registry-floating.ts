@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '834b88f45f2f49fba1e0dc22b7d71c9e2d68d973e0133fbcc8c24534053c8441',
+  hash: '111a865083431ea3aa9eeebf5b7095c5e20750cc4b3f5b3005a7acc38dbb9ccf',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: 'f432728a19ae7b5541b8d11aebe65c2311f90723571a4818e9fce395399e7826',
+  hash: 'e2d59ec30f58d722d75007b39b47c2d26a3eb71b4de84925b42eaa952afcc2e1',
   config: settings.fields,
   phases: [],
   state: rules.state,

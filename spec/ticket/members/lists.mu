@@ -78,7 +78,7 @@ fn hasSameList(a: Agreement, b: Agreement): bool = a.version == b.version and a.
 
 /// Whether a peer's list can be that of this member's registry, and does not come from the state folder of another one.
 fn isRelated(theirs: MemberList, peer: Node, own: Agreement, file: MemberList): bool =
-  size(keys(theirs) & (keys(own.members) + keys(file))) > 1 or own.version == noVersion and peer in sitesOf(theirs)
+  size(keys(theirs) & (keys(own.members) + keys(file))) > 1 or own.version < firstVersion and peer in sitesOf(theirs)
 
 /// `AgreedMembers`: the two have stored lists of which neither follows from the other.
 type Setting = Members | AgreedMembers | TicketNames | RegistryMode | TicketMode | Expire | AcquireAfter | TimeUnit

@@ -57,13 +57,18 @@ machine RegistryMembers {
       ownedTerm: facts.ownedTerm
     )
 
-  on MemberStarted(settings: given, incarnation, restored, wasInUse, sibling) {
+  on MemberStarted(settings: given, incarnation, restored, wasInUse, sibling, isAdded) {
     settings := given
     ownProcess := incarnation
     agreement := restored ?? agreement
     if config.storesInCluster { inCluster := restored }
     if wasInUse { found(firstVersion, settings.members) }
-    if sibling is Some(members) { found(tentativeVersion, members) }
+    if sibling is Some(members) {
+      if isAdded and isAgreed() and agreement.members != members {
+        adopt(tentativeVersion, members)
+      }
+      found(tentativeVersion, members)
+    }
     review()
   }
   on SettingsReloaded(settings: given) {

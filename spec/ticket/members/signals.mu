@@ -3,14 +3,15 @@
 use ticket/members/lists: MemberList, MemberSettings, Agreement
 
 /// From the host, directly after the start. `incarnation` is a number above 0 that no earlier process of this member had. `restored`
-/// replaces the stored agreement, for a floating member. `wasInUse`: an earlier release has left state, but no agreement. `sibling`: the
-/// ticket is new, and this is the list of another ticket.
+/// replaces the stored agreement, for a floating member. `wasInUse`: an earlier release has left state, but no agreement. `sibling` is
+/// the list of another ticket. `isAdded`: a reload has added this one, so a list that it has stored may have missed any number of changes.
 signal MemberStarted(
   settings: MemberSettings,
   incarnation: int,
   restored: Agreement? = None,
   wasInUse: bool = false,
-  sibling: MemberList? = None
+  sibling: MemberList? = None,
+  isAdded: bool = false
 )
 signal SettingsReloaded(settings: MemberSettings)
 /// From the host of a floating member: its successor would find this agreement in the cluster.

@@ -10,6 +10,7 @@ import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import type { TracesStatus } from '../../trace/rechecks.ts'
 import { type Assembly, type Daemon, type DaemonOptions, startDaemon } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
+import { ticketNodes } from './configure.ts'
 import { type Network, type NetworkOptions, openNetwork } from './network.ts'
 import { planReload } from './reload.ts'
 import { type RequestOptions, ticketRequests } from './requests.ts'
@@ -75,6 +76,8 @@ async function assemble(options: MemberOptions, daemon: Assembly): Promise<void>
     const file = await options.reread()
     if (file.conf.tickets.some(one => !hosts.has(one.name))) await site?.readInheritance()
     if (isStopping) throw new Error('the member is stopping')
+    // A file with which the member would not start must not pass as one that only needs a restart.
+    if (file.conf.members.some(one => one.id === self)) ticketNodes(options.machineOf, file.conf, self, options.mode)
     const plan = planReload(conf, file.conf, self, new Map([...hosts].map(([name, host]) => [name, viewOf(host)])))
     const closed = configure(plan.conf)
     conf = plan.conf

@@ -46,7 +46,8 @@ export function ticketHosts(
   const tickets = new Map<string, Ticket>()
   let isFirstFile = true
 
-  function open(conf: BoothConf, ticket: TicketConf, node: Node): void {
+  /** `running` is the list of the tickets that ran before a reload. */
+  function open(conf: BoothConf, ticket: TicketConf, node: Node, running: MemberStarted['sibling']): void {
     const { name } = ticket
     const file = encodeURIComponent(name)
     const inherited = site?.inherited(name)
@@ -69,7 +70,8 @@ export function ticketHosts(
         incarnation: options.drawIncarnation(),
         restored: inherited?.agreement ?? null,
         wasInUse: inherited?.wasInUse ?? isUpgraded,
-        sibling: agreedList(),
+        sibling: running ?? agreedList(),
+        isAdded: running !== null,
       })
     host.serve([
       membersService(host, {
@@ -112,8 +114,9 @@ export function ticketHosts(
   function configure(conf: BoothConf): Promise<unknown> {
     const nodes = ticketNodes(machineOf, conf, self, mode)
     const added = conf.tickets.filter(one => !hosts.has(one.name))
+    const running = agreedList()
     try {
-      for (const ticket of added) open(conf, ticket, nodes.get(ticket.name) as Node)
+      for (const ticket of added) open(conf, ticket, nodes.get(ticket.name) as Node, running)
     } catch (error) {
       for (const { name } of added) void close(name)
       throw error

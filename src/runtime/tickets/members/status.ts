@@ -97,7 +97,10 @@ function whyPending(view: TicketView, self: NodeId, own: Statement, nameOf: (id:
   const { statements, unversioned } = view.members
   const all = mapOf([...statements, [self, own] as const])
   const retired = view.owners.find(id => !sitesOf(own.settings.members).has(id))
-  if (retired !== undefined) return `${nameOf(retired)} still owns the ticket; move it with muster ticket release`
+  const isSettledElsewhere = [...statements].some(
+    ([, { settings }]) => !settings.members.has(self) && same(settings.members, own.agreement.members),
+  )
+  if (isSettledElsewhere) return 'the others do not list this member. If it is retired, stop it'
   const causeAt = (id: NodeId): string => {
     const theirs = all.get(id)
     if (unversioned.has(id)) return 'has to be upgraded'
@@ -111,5 +114,7 @@ function whyPending(view: TicketView, self: NodeId, own: Statement, nameOf: (id:
       : 'has not stored the last step in its cluster'
   }
   const causes = awaitedFor(own, all).items.map(id => `${nameOf(id)} ${causeAt(id)}`)
-  return causes.sort().join('. ') || 'a majority of the present members has to accept the next step'
+  if (causes.length > 0) return causes.sort().join('. ')
+  if (retired !== undefined) return `${nameOf(retired)} still owns the ticket; move it with muster ticket release`
+  return 'a majority of the present members has to accept the next step. If that is lost for good, see muster ticket force-members'
 }

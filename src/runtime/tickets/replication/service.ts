@@ -49,7 +49,6 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
   const localValues = (): LocalValue[] => [...all.values()].flatMap(one => one.values)
   const replicas = new Map<string, Replica>()
   const hosts = new Map<string, ServedHost>()
-  followTickets()
   const exchange = openExchange({
     channel,
     clock,
@@ -64,10 +63,15 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
   const offered = new Map<string, { readonly digest: number; readonly until: number }>()
   const nextRound = new Map<string, number>()
   let nextComparison = 0
+  followTickets()
 
   /** Gives each ticket of the member a replica, and each replica the member's sites. */
   function followTickets(): void {
     const tickets = owners()
+    const ends = new Set(['replication', ...sites().values()])
+    for (const subject of latest.keys())
+      if (!tickets.has(subject.split(':')[0] ?? '') || !ends.has(subject.split(' ').at(-1) ?? ''))
+        latest.delete(subject)
     for (const [ticket, host] of hosts) {
       if (tickets.has(ticket)) host.configure('ConfigReplica', { sites: setOf(sites().keys()) })
       else {
