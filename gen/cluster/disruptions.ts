@@ -67,8 +67,10 @@ import {
 } from '../cluster/messages.ts'
 import { type Instance, InstanceShape, type Job, type Own, nodeHistoryOf, sorted } from '../cluster/outcomes.ts'
 import { activeIn, isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
+import { withoutFencing } from '../cluster/planner/dead-man.ts'
 import { type PoweredOff, PoweredOffShape } from '../cluster/properties.ts'
 import { runScheduler, stepsIn } from '../cluster/steps.ts'
+import { underDeadman } from '../cluster/ticket-loss.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome } from '../policy/cib.ts'
 import {
   exitNotRunning,
@@ -108,19 +110,19 @@ import { type Regular, RegularShape } from '../totem/types.ts'
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:30 */
+/** spec/cluster/disruptions.mu:32 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:35)
+ * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:37)
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:38)
+ * (spec/cluster/disruptions.mu:40)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -129,13 +131,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:40) */
+/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:42) */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:42) */
+/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:44) */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:47) */
+/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:49) */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -143,7 +145,7 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:169)
+ * (spec/cluster/disruptions.mu:171)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -241,7 +243,7 @@ const History$ = maker<History>(
 )
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 
-/** spec/cluster/disruptions.mu:52 */
+/** spec/cluster/disruptions.mu:54 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
   return among<string>(job.task, taskStop, taskMigrateTo)
@@ -249,7 +251,7 @@ export function disruptionBy(node: NodeId, job: Job): Disruption | null {
     : job.task === taskDemote ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:60 */
+/** spec/cluster/disruptions.mu:62 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -259,7 +261,7 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
       if (it.kind === 'Runs') {
         const { host: h2, job } = it
         if (has(nodes, h2)) {
-          const one = disruptionBy(valueAt(nodes, h2, '65:23'), job)
+          const one = disruptionBy(valueAt(nodes, h2, '67:23'), job)
           if (one !== null) {
             all = union(all, setOf<Disruption>([one]))
           } else {}
@@ -274,10 +276,10 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
     matched2: {
       if (it2.kind === 'Fences') {
         const { host: h3, action } = it2
-        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '67:92'))) {
+        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '69:92'))) {
           all = union(
             all,
-            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '68:35') })]),
+            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '70:35') })]),
           )
           break matched2
         }
@@ -290,14 +292,14 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:76 */
+/** spec/cluster/disruptions.mu:78 */
 export function hasSucceeded(o: Outcome): boolean {
   return o.status === statusDone &&
     (o.code === o.expected ||
       o.task === taskMonitor && o.interval === 0 && among<number>(o.code, exitOk, exitNotRunning, exitPromoted))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:84) */
+/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:86) */
 export function recordedRole(entries: List<Outcome>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
@@ -308,7 +310,7 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
         : o.code === exitPromoted || o.task === taskPromote ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:94) */
+/** The operation that would have led to a role. (spec/cluster/disruptions.mu:96) */
 export function entryFor(role: TrueRole): Outcome {
   return Outcome$({
     task: role === 'Primary' ? taskPromote : role === 'Running' ? taskStart : taskStop,
@@ -327,7 +329,7 @@ export function entryFor(role: TrueRole): Outcome {
 
 /**
  * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:110)
+ * (spec/cluster/disruptions.mu:112)
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
@@ -345,7 +347,7 @@ export function correct(history: History, truth: Condition, configured: string):
 
 /**
  * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:119)
+ * (spec/cluster/disruptions.mu:121)
  */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
@@ -355,7 +357,7 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:127) */
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:129) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -367,8 +369,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '136:19').name === r.name &&
-                    itemAt(own.histories, i, '136:55').number === instance.number
+                  i => itemAt(own.histories, i, '138:19').name === r.name &&
+                    itemAt(own.histories, i, '138:55').number === instance.number
                 ),
               ),
             )
@@ -388,8 +390,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '149:30'), known, label),
-                  '149:22',
+                  correct(itemAt(own.histories, at2, '151:30'), known, label),
+                  '151:22',
                 ),
               })
             } else {
@@ -417,13 +419,13 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:166)
+ * (spec/cluster/disruptions.mu:168)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:171 */
+/** spec/cluster/disruptions.mu:173 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -440,16 +442,19 @@ export function reviewOf(
           cib.nodes,
           h,
           correctNode(
-            itemAt(cib.nodes, h, '178:19'),
+            itemAt(cib.nodes, h, '180:19'),
             cluster.cib,
-            dropKeys(valueAt(truth, n, '178:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '178:68'))),
+            dropKeys(valueAt(truth, n, '180:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '180:68'))),
           ),
-          '178:7',
+          '180:7',
         ),
       })
     }
     if (!same(cib.nodes, transition.work.cib.nodes)) {
       needless = without(planned, disruptionsIn(runScheduler(cib), cluster))
+      if (size(needless) !== 0 && size(underDeadman(cib)) !== 0 && !transition.work.options.fencing) {
+        needless = without(needless, disruptionsIn(runScheduler(withoutFencing(cib)), cluster))
+      }
     }
   }
   const fenced = union(
@@ -458,7 +463,7 @@ export function reviewOf(
       n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
     ),
     setOf<NodeId>(
-      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '186:52'))).map(([n3, h2]) => n3),
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '192:52'))).map(([n3, h2]) => n3),
     ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
@@ -539,7 +544,7 @@ function react(name: string): Reaction<NoNeedlessDisruptionWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:207 */
+/** spec/cluster/disruptions.mu:213 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -559,13 +564,13 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:210 */
+/** spec/cluster/disruptions.mu:216 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:211 */
+/** spec/cluster/disruptions.mu:217 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node: NodeId): void {
   const { state } = x
   const joined = without(members, get(state.peers, node) ?? emptySet<NodeId>())
@@ -575,7 +580,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
       put(
         state.calls,
         node,
-        mapValues(valueAt(state.calls, node, '214:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
+        mapValues(valueAt(state.calls, node, '220:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
       ),
     )
   }
@@ -587,7 +592,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
   state.reviews = x.wrote(9, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:222) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:228) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(10, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -600,7 +605,7 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:232)
+ * (spec/cluster/disruptions.mu:238)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -633,10 +638,10 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '242:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '248:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:244 */
+/** spec/cluster/disruptions.mu:250 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(15, disruptionBy(node, job) !== null)) return x.refuse(15) // the action interrupts nothing
@@ -649,12 +654,12 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(18, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '250:57').needless, action))
+      x.assert(18, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '256:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:257 */
+/** spec/cluster/disruptions.mu:263 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -670,19 +675,19 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:261 */
+/** spec/cluster/disruptions.mu:267 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(20, emptySet<NodeId>())
   state.rebooted = x.wrote(21, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:265 */
+/** spec/cluster/disruptions.mu:271 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** spec/cluster/disruptions.mu:266 */
+/** spec/cluster/disruptions.mu:272 */
 function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }: FencingWanted, node: NodeId): void {
   const { state } = x
   state.unfencing = x.wrote(
@@ -693,16 +698,16 @@ function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }:
   )
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:270) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:276) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
   if (!x.asked(23, !has(state.unfencing, target))) return x.refuse(23) // unfencing disturbs nothing
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '272:49').rightlyFenced, target)
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '278:49').rightlyFenced, target)
   x.assert(24, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
   x.assert(25, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:276 */
+/** spec/cluster/disruptions.mu:282 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(26, action === 'reboot')) {
@@ -717,14 +722,14 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:279 */
+/** spec/cluster/disruptions.mu:285 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(28, get(state.calls, node) !== null)) return x.refuse(28) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
     if (!x.asked(29, has(targets, target))) return x.refuse(29) // the call was no reboot
-    if (x.asked(30, done2 && valueAt(targets, target, '281:17'))) {
+    if (x.asked(30, done2 && valueAt(targets, target, '287:17'))) {
       state.suspects = x.wrote(31, without(state.suspects, setOf<NodeId>([target])))
       state.rebooted = x.wrote(32, union(state.rebooted, setOf<NodeId>([target])))
     }
@@ -740,7 +745,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:253 */
+/** spec/cluster/disruptions.mu:259 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -754,40 +759,40 @@ const settings: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 254, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 255, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 208, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 210, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'if', file, line: 213, column: 8, text: 'node in calls' },
-  /* 5 */ { kind: 'assign', file, line: 214, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
-  /* 6 */ { kind: 'if', file, line: 216, column: 8, text: 'joined != {}' },
-  /* 7 */ { kind: 'assign', file, line: 217, column: 5, text: 'peers[node] := members', field: 'peers' },
-  /* 8 */ { kind: 'assign', file, line: 218, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 219, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 10 */ { kind: 'assign', file, line: 223, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 11 */ { kind: 'assign', file, line: 224, column: 5, text: 'peers := peers - { node }', field: 'peers' },
-  /* 12 */ { kind: 'assign', file, line: 225, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 13 */ { kind: 'assign', file, line: 226, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 14 */ { kind: 'assign', file, line: 238, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 15 */ { kind: 'when', file, line: 245, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 16 */ { kind: 'when', file, line: 245, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 17 */ { kind: 'when', file, line: 246, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 18 */ { kind: 'assert', file, line: 250, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 19 */ { kind: 'assign', file, line: 259, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 20 */ { kind: 'assign', file, line: 262, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 21 */ { kind: 'assign', file, line: 263, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 22 */ { kind: 'assign', file, line: 267, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
-  /* 23 */ { kind: 'when', file, line: 271, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
-  /* 24 */ { kind: 'assert', file, line: 273, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 25 */ { kind: 'assert', file, line: 274, column: 24, text: 'rightly or target not in rebooted' },
-  /* 26 */ { kind: 'if', file, line: 277, column: 8, text: 'action == "reboot"' },
-  /* 27 */ { kind: 'assign', file, line: 277, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 28 */ { kind: 'when', file, line: 280, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 29 */ { kind: 'when', file, line: 280, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 30 */ { kind: 'if', file, line: 281, column: 8, text: 'done and targets[target]' },
-  /* 31 */ { kind: 'assign', file, line: 282, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 32 */ { kind: 'assign', file, line: 283, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 33 */ { kind: 'assign', file, line: 285, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 260, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 261, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 214, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 216, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'if', file, line: 219, column: 8, text: 'node in calls' },
+  /* 5 */ { kind: 'assign', file, line: 220, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
+  /* 6 */ { kind: 'if', file, line: 222, column: 8, text: 'joined != {}' },
+  /* 7 */ { kind: 'assign', file, line: 223, column: 5, text: 'peers[node] := members', field: 'peers' },
+  /* 8 */ { kind: 'assign', file, line: 224, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 225, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 10 */ { kind: 'assign', file, line: 229, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 11 */ { kind: 'assign', file, line: 230, column: 5, text: 'peers := peers - { node }', field: 'peers' },
+  /* 12 */ { kind: 'assign', file, line: 231, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 13 */ { kind: 'assign', file, line: 232, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 14 */ { kind: 'assign', file, line: 244, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 15 */ { kind: 'when', file, line: 251, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 16 */ { kind: 'when', file, line: 251, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 17 */ { kind: 'when', file, line: 252, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 18 */ { kind: 'assert', file, line: 256, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 19 */ { kind: 'assign', file, line: 265, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 20 */ { kind: 'assign', file, line: 268, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 21 */ { kind: 'assign', file, line: 269, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 22 */ { kind: 'assign', file, line: 273, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
+  /* 23 */ { kind: 'when', file, line: 277, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
+  /* 24 */ { kind: 'assert', file, line: 279, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 25 */ { kind: 'assert', file, line: 280, column: 24, text: 'rightly or target not in rebooted' },
+  /* 26 */ { kind: 'if', file, line: 283, column: 8, text: 'action == "reboot"' },
+  /* 27 */ { kind: 'assign', file, line: 283, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 28 */ { kind: 'when', file, line: 286, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 29 */ { kind: 'when', file, line: 286, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 30 */ { kind: 'if', file, line: 287, column: 8, text: 'done and targets[target]' },
+  /* 31 */ { kind: 'assign', file, line: 288, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 32 */ { kind: 'assign', file, line: 289, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 33 */ { kind: 'assign', file, line: 291, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -822,12 +827,12 @@ const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:190 */
+/** spec/cluster/disruptions.mu:196 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '4d93571e8cf2b3b71d5e50ba05bc9a594b227d66dedb61658657d43cdb4d5d25',
+  hash: '65a18dd040e0e90d2ebd5e605259021dbb8c318e67db834a3386e9fc20cbb60c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '7385ac9be62779a88d87e59f662de09638b508ac5e69355b67d0d34e676296a6',
+  hash: 'c5e11259494553d67b003e26384a7eb76d76b02a77fc548cde4e8e1f19d77b8f',
   config: settings.fields,
   phases: [],
   state: rules.state,

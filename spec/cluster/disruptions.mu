@@ -24,8 +24,10 @@ use cluster/fencer: CallFenceAgent, FenceAgentResult, FencingWanted, QueryTopolo
 use cluster/messages: Cluster, Execute, FencingOrdered, Planned, SequenceNumber
 use cluster/outcomes: Instance, Job, nodeHistoryOf, runs, sorted
 use cluster/peers: activeIn, isClean, isOnline, withNodeHistory
+use cluster/planner/dead-man: withoutFencing
 use cluster/properties: PoweredOff
 use cluster/steps: runScheduler, stepsIn
+use cluster/ticket-loss: underDeadman
 
 type TrueRole = Inactive | Running | Primary
 
@@ -179,6 +181,10 @@ fn reviewOf(transition: Transition, cluster: Cluster, place: SequenceNumber, tru
     }
     if cib.nodes != transition.work.cib.nodes {
       needless := planned - disruptionsIn(runScheduler(cib), cluster)
+      // The stops that replace the fencing for a lost ticket come from a schedule without fencing.
+      if needless != {} and underDeadman(cib) != {} and not transition.work.options.fencing {
+        needless := needless - disruptionsIn(runScheduler(withoutFencing(cib)), cluster)
+      }
     }
   }
   let fenced =

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '04446427b9c4e588b64853ec7a08323a97e148c6cfb248171da5cc615f3b6c61',
+  hash: 'f69488f01bfecaa94af96f77dc8bc62c072b8dd36b6d7122eccf50664bd57a62',
   config: settings.fields,
   phases: [],
   state: rules.state,

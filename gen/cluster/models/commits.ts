@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: '1e46046fbcd7230e7b60ea1c970d79ae3ed611ea42248da94d17bac9d6ba23e4',
+  hash: 'b867e530953eeea9b33855ec610b2d8055ce896cf7b326bf201b8cdea83e2f53',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '848cb91518a05a7e8686198c5a114b996e541bd2ef0ad205bf0a63d3452942bf',
+  hash: '35ff4efa2be070bc3df197a173be26fc34e8dac447f38ad7fb48b1f469261030',
   config: settings.fields,
   phases: [],
   state: rules.state,

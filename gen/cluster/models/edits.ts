@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'd9bf2b732d0ff2f023444b3eeff3d6ddc44f843b05148084b222f35110064dd2',
+  hash: 'aa2c99d31938436096c9c2b8426851a2a378f70ae750c76e65023af8a29ea586',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '4e32f11299fa7659bb2fb68a66e954c409cd0e1bef75bb47c64bc65eefc002dd',
+  hash: 'aa46122849666f5d532c107ff6d717e49fe38184342f5495fe5212a7f5bf3fb8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: '9254530d4580acea3e4dc9804b8d4fac45de00afb7775c15f5d8713a983b796e',
+  hash: 'dad71daba9b7f86fd86fd1b677297cdac26577b0982271f089ec89a72dfcec02',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -833,7 +833,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '6ce1f7ad1b01b3140f86b149d444c65ba55c6b5234039b21dff4f06f8cbf768e',
+  hash: 'd90337798369b76061be5adb208b33435eec9109f574688f88dd16664e215ecf',
   config: settings.fields,
   phases: [],
   state: rules.state,

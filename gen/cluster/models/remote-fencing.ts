@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'f98a1f74ec6e3dcdb012fef44ba56b202c968d47af2b627eb4bb6b954358488a',
+  hash: '1e1ab3492cf1ebd8f30d7655563225875518e5f8efe4b09eb2f34d4d3bf0b013',
   config: settings.fields,
   phases: [],
   state: rules.state,

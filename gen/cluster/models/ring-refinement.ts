@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'bd818f099e8023424b0fb5214b2fe892145a7fae7c324709a6340860d05b9036',
+  hash: '3056571ec17d19336377b68400ccc3a4600e0671cfc6cc31f0b05269b8253e95',
   config: settings.fields,
   phases: [],
   state: rules.state,

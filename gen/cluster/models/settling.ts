@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '6d146f76e30828b08b84fce8e45708eddb89a74023c50afcf7084b2aba8260d4',
+  hash: 'ff324b70cdb6d88816a8c687e73806bb5cafe92701fd46af90200ba12420a0b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'fa77fe3269c664f23b4219735c1dc81dfebd41ceadbd25a6da972c528fc343b8',
+  hash: '136487f3d5934f8bce8abca4f74a68ae30f8e16f4e50bc2bc70803f2c8ec90c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

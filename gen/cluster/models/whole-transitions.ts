@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '2436e9c9419ce8794f6a785bb6a8ffc6f96313ad78e881d25073fa6af1da7ba2',
+  hash: 'd306aa3a5fe006606c7e418c394fcc4cf8a4ede939eb9bf63276c49c39459595',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -17,7 +17,7 @@ mutant RemoteWithoutGrace of RemoteNodes on RemoteOrphaned {
 /// An unreachable satellite is assumed to be cleanly down.
 mutant RemoteLostIsDown of Controller on RemoteLoss {
   change `asLost(replica.cluster.cib.nodes[h])` to `asFenced(replica.cluster.cib.nodes[h])`
-  caught by once
+  caught by nothingRefused
 }
 
 /// A transition that continues without a satellite fences it within its grace period.

@@ -1,7 +1,7 @@
 /// Faults in the dependence on not owning a ticket.
 
 use cluster/controller: Controller
-use cluster/models/opposite-role: OppositeRole, OppositeRoleMigrates
+use cluster/models/opposite-role: OppositeRoleInferred, OppositeRoleMigrates
 use cluster/models/unowned: NotOwning
 
 /// A restarted daemon starts the replica before it has found the service active.
@@ -17,7 +17,7 @@ mutant HandoverStalls of Controller on NotOwning {
 }
 
 /// The replica starts while an unpromoted instance is stopping.
-mutant ReplicaBesideStop of Controller on OppositeRole {
+mutant ReplicaBesideStop of Controller on OppositeRoleInferred {
   change `then probes + stops` to `then probes`
   caught by nothingRefused
 }

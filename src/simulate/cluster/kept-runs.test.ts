@@ -29,3 +29,9 @@ test("a removal of DRBD's ban that only a fenced node has stored is dropped when
   expect(violation).toBeUndefined()
   expect(log).toMatch(/a1: CIB synchronised: epoch 1 .* replaces epoch 2/)
 })
+
+test('the stop that replaces a fencing for a lost ticket does not count as needless', async () => {
+  const { violation, log } = await replay('stop-instead-of-fencing', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toContain('decided to stop shop on a3: it needs ticket shop')
+})

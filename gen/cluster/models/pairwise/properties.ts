@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '24f9397d7f38eda35ca53952e3b99ca23965e52f64d3d2f2f63a29925e35ad38',
+  hash: 'b8e13a171f61aeb7f5fc163bf348269fc440945df58d7e216bdf303ce34744c4',
   config: settings.fields,
   phases: [],
   state: rules.state,
