@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '646ba285210fcc1460a95f25949934501c9d5661365a1efd4269cc9ec25140e4',
+  hash: 'e95bfa690ae0df910b062948c9ffb906c864634fcf4c161f0dada1387a4ed2ef',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

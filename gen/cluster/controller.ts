@@ -107,7 +107,7 @@ import {
   instancesLoweredBy,
   objectionTo,
 } from '../cluster/gate/confirmation.ts'
-import { isFencingEnabled, recoverableRole } from '../cluster/gate/limits.ts'
+import { isFailureWaived, isFencingEnabled, recoverableRole } from '../cluster/gate/limits.ts'
 import {
   type GateMemory,
   GateMemoryShape,
@@ -133,6 +133,7 @@ import {
   recordedHolders,
   setRecord,
 } from '../cluster/gate/roles.ts'
+import { type RolesDropped, RolesDroppedShape, holdersOfTicket, unprovenHolders } from '../cluster/gate/unproven.ts'
 import { isMonitorEntry, lastAction, mayRun } from '../cluster/history-entries.ts'
 import {
   type AllKnowSatellites,
@@ -272,6 +273,7 @@ import {
   historyOf,
   isConfigured,
   isNewFailure,
+  isProbe,
   jobFor,
   mustRecord,
   nodeHistoryOf,
@@ -350,15 +352,7 @@ import {
   withPredecessors,
   withSuccessors,
 } from '../cluster/steps.ts'
-import {
-  dependencies,
-  dependents,
-  isVacated,
-  mayHave,
-  mayRunWithoutTicket,
-  underDeadman,
-  withoutTicket,
-} from '../cluster/ticket-loss.ts'
+import { isVacated, mayHave, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
 import {
   deadManProtocol,
   gateProtocol,
@@ -367,7 +361,7 @@ import {
   rolesProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
-import type { Cib, History, Outcome, Ticket } from '../policy/cib.ts'
+import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import {
   statusPending,
@@ -378,7 +372,7 @@ import {
   taskPromote,
   taskStart,
 } from '../policy/ocf.ts'
-import { promoted, started, stopped } from '../policy/state.ts'
+import { started, stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import {
@@ -528,6 +522,7 @@ const NeverQuorate$ = maker<CibWord>('kind', 'ring')
 const Slot$ = maker<Slot>('node', 'number')
 const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
 const RolesKnown$ = maker<CibWord>('kind', 'ring', 'report')
+const RolesDropped$ = maker<RolesDropped>('kind', 'resource', 'nodes')
 const ConfirmationDecided$ = maker<ConfirmationDecided>('kind', 'confirmation', 'instances', 'objection', 'origin')
 const TicketHeldBack$ = maker<TicketHeldBack>('kind', 'ticket', 'resource', 'nodes')
 const DigestedStep$ = maker<DigestedStep>('command', 'after')
@@ -1477,7 +1472,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:112)
+ * (spec/cluster/controller/results.mu:117)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
@@ -1494,7 +1489,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:128)
+ * (spec/cluster/controller/results.mu:133)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
@@ -1903,7 +1898,10 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/transition.mu:32 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.ringProtocol = x.wrote(362, protocol)
+  if (x.asked(362, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+    reportDroppedRoles(x)
+  }
+  state.ringProtocol = x.wrote(363, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:36 */
@@ -2226,7 +2224,7 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster/controller/results.mu:22)
+ * (spec/cluster/controller/results.mu:23)
  */
 function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { self, state } = x
@@ -2238,10 +2236,10 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:25:9'), {
+          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:26:9'), {
             own: afterResult(
               x,
-              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:25:42').own,
+              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:26:42').own,
               job,
               ending,
             ),
@@ -2264,12 +2262,14 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = mine.items.some(
-      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:34:52'))
+      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:35:52'))
     )
-    const isKnownFailure = reprobe && state.ringProtocol >= rolesProtocol && repeatsFailedProbe(previous, ending)
+    const isKnownFailure = state.ringProtocol >= rolesProtocol &&
+      repeatsFailedProbe(previous, ending) &&
+      (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
     if (x.asked(55, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
-      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:39:53')))
+      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:44:53')))
     }
     if (x.asked(56, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
@@ -2287,7 +2287,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:55)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:60)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -2299,7 +2299,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       first(
         new List<number>(
           indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:58:83').name === route.source
+            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:63:83').name === route.source
           ),
         ),
       ),
@@ -2332,13 +2332,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:72)
+ * (spec/cluster/controller/results.mu:77)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(66, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(67, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:75:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:80:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     68,
@@ -2348,8 +2348,8 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:77:46')),
-            'spec/cluster/controller/results.mu:77:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:82:46')),
+            'spec/cluster/controller/results.mu:82:5',
           ),
         }),
       }),
@@ -2373,17 +2373,17 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:97) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:102) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
     72,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:98:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:103:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:100:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:105:13')
   finish(
     x,
     setOf<number>(
@@ -3036,7 +3036,18 @@ function reportRoles(x: ControllerWork): void {
   }))
 }
 
-/** spec/cluster/controller/roles.mu:76 */
+/**
+ * The members of an older ring must plan alike, so they cannot refuse what its oldest member admits.
+ * (spec/cluster/controller/roles.mu:77)
+ */
+function reportDroppedRoles(x: ControllerWork): void {
+  const { state } = x
+  for (const [name2, nodes] of pairs(unprovenHolders(state.replica.cluster, state.roles))) {
+    x.emit(RolesDropped$({ kind: 'RolesDropped', resource: name2, nodes }))
+  }
+}
+
+/** spec/cluster/controller/roles.mu:83 */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
   if (x.asked(144, state.ringProtocol >= rolesProtocol)) {
@@ -3053,7 +3064,7 @@ function mergeRoles(x: ControllerWork): void {
               n2,
               mapOf<NodeId, Absence>(
                 pairs(state.reports).filter(([sender, r]) => has(r.absences, n2)).map(
-                  ([sender, r]) => [sender, valueAt(r.absences, n2, 'spec/cluster/controller/roles.mu:81:56')] as const
+                  ([sender, r]) => [sender, valueAt(r.absences, n2, 'spec/cluster/controller/roles.mu:88:56')] as const
                 ),
               ),
             ),
@@ -3076,7 +3087,7 @@ function mergeRoles(x: ControllerWork): void {
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
 
-/** spec/cluster/controller/roles.mu:95 */
+/** spec/cluster/controller/roles.mu:102 */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
@@ -3093,10 +3104,11 @@ function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: 
 
 /**
  * Whether the records confirm the scheduler's view that nothing runs with this ticket.
- * (spec/cluster/controller/roles.mu:131)
+ * (spec/cluster/controller/roles.mu:125)
  */
 function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
-  const holders = ticketHolders(x, ticket)
+  const { state } = x
+  const holders = holdersOfTicket(state.replica.cluster, bindingRoles(x), ticket)
   for (const [name2, nodes] of pairs(holders)) {
     x.emit(TicketHeldBack$({ kind: 'TicketHeldBack', ticket, resource: name2, nodes }))
   }
@@ -3143,7 +3155,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:36)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:41)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
@@ -3154,7 +3166,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:43)
+ * (spec/cluster/controller/transition.mu:48)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
@@ -3162,7 +3174,7 @@ function afterEvent(x: ControllerWork): void {
     162,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:44:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:49:28'),
       }),
     }),
   )
@@ -3195,7 +3207,7 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:75)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:80)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -3214,7 +3226,7 @@ function advance(x: ControllerWork): void {
     computeTransition(x)
   }
   for (let turn = 0; x.asked(174, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:83:5')
+    round(turn, 100, 'spec/cluster/controller/transition.mu:88:5')
     computeTransition(x)
   }
   if (x.asked(175, state.stale)) {
@@ -3227,7 +3239,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn2 = 0; x.asked(179, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:91:5')
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:96:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -3246,7 +3258,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:100:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:105:39')),
         ] as const
       ),
     ),
@@ -3255,7 +3267,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:113)
+ * (spec/cluster/controller/transition.mu:118)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -3270,7 +3282,7 @@ function takeReady(x: ControllerWork): List<number> {
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:116:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:121:71').begun
       ),
   )) {
     return next
@@ -3278,10 +3290,10 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:125) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:130) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:126:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(184, isFull(x, h))) {
@@ -3296,23 +3308,23 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:133) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:138) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:134:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:135:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:139:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:54'))
   for (let turn = 0; x.asked(186, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:135:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:140:5')
     if (x.asked(
       187,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:137:10')) &&
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:137:41'),
-          'spec/cluster/controller/transition.mu:137:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:41'),
+          'spec/cluster/controller/transition.mu:142:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:137:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:63'))
     }
     rest = drop(rest, 1)
   }
@@ -3324,24 +3336,24 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:144) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:149) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
       189,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:146:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:146:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:55')) !== taskNotify,
     )) {
       state.onlyNotified = x.wrote(190, false)
     }
     state.due = x.wrote(191, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
       192,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:150:39')),
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:155:39')),
     )
     state.steps = x.wrote(193, dropKeys(state.steps, setOf<number>([id])))
   }
@@ -3349,11 +3361,11 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:163)
+ * (spec/cluster/controller/transition.mu:168)
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(194, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:164:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:169:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -3362,7 +3374,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:171)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:176)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -3373,7 +3385,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:176:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:181:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -3384,7 +3396,7 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:184)
+ * (spec/cluster/controller/transition.mu:189)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
@@ -3396,7 +3408,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster/controller/transition.mu:218 */
+/** spec/cluster/controller/transition.mu:223 */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
@@ -3415,7 +3427,7 @@ function computeTransition(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:231 */
+/** spec/cluster/controller/transition.mu:236 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
@@ -3437,11 +3449,11 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(213, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(214, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:248:10'))) {
+    if (x.asked(214, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:253:10'))) {
       const result = confirmsVacancy(x, ticket)
       state.vacant = x.wrote(215, put(state.vacant, ticket, result))
     }
-    if (x.asked(216, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:249:10') && !done2)) {
+    if (x.asked(216, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:254:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3474,7 +3486,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:287)
+ * (spec/cluster/controller/transition.mu:292)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
@@ -3484,7 +3496,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:292:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:297:45').action
   if (x.asked(224, job.task === taskStart && has(state.locks, job.name))) {
     state.locks = x.wrote(225, dropKeys(state.locks, setOf<string>([job.name])))
   }
@@ -3503,7 +3515,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:302:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:307:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -3519,17 +3531,17 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:313)
+ * (spec/cluster/controller/transition.mu:318)
  */
 function fire(x: ControllerWork, id: number): void {
   const { self, state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:314:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:319:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:316:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:321:59'))
         : false,
   )
   if (x.asked(234, hostOf(step) === null || unreachable)) {
@@ -3541,7 +3553,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:323:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:328:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(237, withBegun(state.index, id, step.deed))
@@ -3614,8 +3626,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h7,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:357:52')),
-                'spec/cluster/controller/transition.mu:357:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:362:52')),
+                'spec/cluster/controller/transition.mu:362:9',
               ),
             }),
           }),
@@ -3640,7 +3652,7 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:368 */
+/** spec/cluster/controller/transition.mu:373 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
@@ -3650,7 +3662,7 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:373 */
+/** spec/cluster/controller/transition.mu:378 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
@@ -3663,7 +3675,7 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:381)
+ * (spec/cluster/controller/transition.mu:386)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -3752,7 +3764,7 @@ function hostHistory({ state }: ControllerReading, host: number): Own {
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:120)
+ * (spec/cluster/controller/results.mu:125)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -3866,7 +3878,7 @@ function gateView({ state }: ControllerReading): GateView {
 
 /**
  * The records that count. Without fencing, a node that is offline is taken to run nothing.
- * (spec/cluster/controller/roles.mu:106)
+ * (spec/cluster/controller/roles.mu:113)
  */
 function bindingRoles({ state }: ControllerReading): SortedMap<NodeId, SortedMap<Instance, RoleRecord>> {
   return state.ringProtocol < rolesProtocol
@@ -3878,14 +3890,14 @@ function bindingRoles({ state }: ControllerReading): SortedMap<NodeId, SortedMap
             setOf<NodeId>(
               pairs(state.replica.cluster.hosts).filter(
                 ([n, h]) => isOnline(
-                  itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:109:71'),
+                  itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:116:71'),
                 )
               ).map(([n, h]) => n),
             ),
           )
 }
 
-/** Those of the nodes on which a configured resource may be active. (spec/cluster/controller/roles.mu:112) */
+/** Those of the nodes on which a configured resource may be active. (spec/cluster/controller/roles.mu:119) */
 function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet<NodeId> {
   const { state } = x
   return meets(keysOf(state.roles), nodes)
@@ -3898,28 +3910,9 @@ function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet
 }
 
 /**
- * The resources that may still have a role which needs this ticket, with the nodes of each.
- * (spec/cluster/controller/roles.mu:118)
- */
-function ticketHolders(x: ControllerReading, ticket: string): SortedMap<string, SortedSet<NodeId>> {
-  const { state } = x
-  let all: SortedMap<string, SortedSet<NodeId>> = emptyMap<string, SortedSet<NodeId>>()
-  const table = bindingRoles(x)
-  for (const t of dependencies(state.replica.cluster.cib).items.filter(one => one.ticket === ticket)) {
-    for (const name2 of dependents(state.replica.cluster.cib, t).items) {
-      const nodes = recordedHolders(table, setOf<string>([name2]), t.role === promoted ? promoted : started)
-      if (size(nodes) !== 0) {
-        all = put(all, name2, nodes)
-      }
-    }
-  }
-  return all
-}
-
-/**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:68)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:73)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -3927,7 +3920,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:71)
+ * (spec/cluster/controller/transition.mu:76)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -3935,7 +3928,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:104)
+ * (spec/cluster/controller/transition.mu:109)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -3946,18 +3939,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:122 */
+/** spec/cluster/controller/transition.mu:127 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:155 */
+/** spec/cluster/controller/transition.mu:160 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:159:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:164:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:164:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -3965,7 +3958,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * Whether a failure to fence this node is news for `cluster/planner/dead-man`.
- * (spec/cluster/controller/transition.mu:192)
+ * (spec/cluster/controller/transition.mu:197)
  */
 function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
   return state.ringProtocol >= deadManProtocol &&
@@ -3976,7 +3969,7 @@ function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:199 */
+/** spec/cluster/controller/transition.mu:204 */
 function planInput(x: ControllerReading): PlanInput {
   const { state } = x
   return PlanInput$({
@@ -3998,16 +3991,16 @@ function planInput(x: ControllerReading): PlanInput {
   })
 }
 
-/** spec/cluster/controller/transition.mu:270 */
+/** spec/cluster/controller/transition.mu:275 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:272:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:277:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:275:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:280:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -4019,7 +4012,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:281)
+ * (spec/cluster/controller/transition.mu:286)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -4105,30 +4098,30 @@ const sites: readonly Site[] = [
   /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 203, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
   /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
   /* 51 */ { kind: 'assign', file, line: 307, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 24, column: 18, text: 'from in keys(reports)' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 25, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 31, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 38, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 42, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'from == self' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 44, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 47, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 59, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 64, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 66, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 68, column: 8, text: 'not aborted' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 68, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 73, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 74, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 77, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 5, text: 'roles := roles - { node }', field: 'roles' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 83, column: 8, text: 'alive or over == {}' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 90, column: 8, text: 'node == self' },
-  /* 72 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 98, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 103, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 108, column: 8, text: 'node == self' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 108, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 32, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 47, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 14, text: 'from == self' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 52, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 64, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 69, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 73, column: 8, text: 'not aborted' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 73, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 79, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'roles := roles - { node }', field: 'roles' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 88, column: 8, text: 'alive or over == {}' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 95, column: 8, text: 'node == self' },
+  /* 72 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 103, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 108, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'node == self' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
   /* 76 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 77 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
@@ -4197,116 +4190,116 @@ const sites: readonly Site[] = [
   /* 141 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
   /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
   /* 143 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 77, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 84, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 86, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 88, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 89, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 96, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 100, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 101, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
   /* 153 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 27, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
   /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 29, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
   /* 155 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
   /* 156 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
   /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 36, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
   /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 39, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'remotes != {} and idle()' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 61, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 76, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 77, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'aborted' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 79, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 80, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 81, column: 8, text: 'aborted and not underWay()' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 82, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 174 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 83, column: 11, text: 'aborted and not underWay()' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 85, column: 7, text: 'due := {}', field: 'due' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 86, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 88, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 179 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 91, column: 11, text: 'next != []' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 96, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 98, column: 10, text: 'size(absent) >= size(members)' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 115, column: 5, text: 'due := {}', field: 'due' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 116, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 184 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 127, column: 21, text: 'isFull(h)' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 127, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 186 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 135, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 137, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 140, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 146, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 147, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 194 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 164, column: 11, text: 'unblockedLasting() != {}' },
-  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 185, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 187, column: 8, text: 'requests == {}' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 187, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'plan.begins' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'steps := plan.steps', field: 'steps' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 10, text: 'vacant[ticket]' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 249, column: 10, text: 'vacant[ticket] and not done' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 290, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 293, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 293, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'h in remotes' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'route != None' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 302, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 305, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 307, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 321, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 332, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 333, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 343, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 346, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 243 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 352, column: 29, text: 'exposed' },
-  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 352, column: 43, text: 'Some(h) == place()' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 357, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 359, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 360, column: 9, text: 'released := true', field: 'released' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 371, column: 8, text: 'Some(host) == place()' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 371, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 376, column: 8, text: 'Some(host) == place()' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 376, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 383, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 253 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 385, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 174 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 179 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 184 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 186 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 194 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'plan.begins' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'steps := plan.steps', field: 'steps' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 10, text: 'vacant[ticket]' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 10, text: 'vacant[ticket] and not done' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 265, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 295, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 298, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 8, text: 'h in remotes' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'route != None' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 307, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 324, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 326, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 328, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 337, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 338, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 348, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 351, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 352, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 243 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 357, column: 29, text: 'exposed' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 357, column: 43, text: 'Some(h) == place()' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 362, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 364, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 365, column: 9, text: 'released := true', field: 'released' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 376, column: 8, text: 'Some(host) == place()' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 376, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 381, column: 8, text: 'Some(host) == place()' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 381, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 388, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 253 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 390, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
   /* 254 */ { kind: 'assign', file, line: 211, column: 5, text: 'inherited := probes', field: 'inherited' },
   /* 255 */ { kind: 'assign', file, line: 212, column: 5, text: 'survived := sameBoot', field: 'survived' },
   /* 256 */ { kind: 'assign', file, line: 214, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
@@ -4368,10 +4361,10 @@ const sites: readonly Site[] = [
   /* 312 */ { kind: 'where', file, line: 286, column: 40, text: 'theirs == ring' },
   /* 313 */ { kind: 'assign', file, line: 295, column: 9, text: 'awaitingNodes := false', field: 'waits' },
   /* 314 */ { kind: 'assign', file, line: 296, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 113, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 115, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 129, column: 8, text: 'done and action != "on"' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 129, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
   /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
   /* 320 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
   /* 321 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
@@ -4415,7 +4408,8 @@ const sites: readonly Site[] = [
   /* 359 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
   /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
   /* 361 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 46, column: 8, text: 'dissenter != None' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4578,6 +4572,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Directed
     | ReadClock
     | ActivationRefused
+    | RolesDropped
     | ConfirmationDecided
     | TicketHeldBack
     | PlansDiffer
@@ -4600,7 +4595,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '7cd87c610b00c92b09bb0f07955c6bd3c08037944c05dfb49fb1063fbaa6f68b',
+  hash: '36b97564afbd50b651393e93e90b510b9e69d2c62fb07298588c3b542d50d6ad',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -4658,6 +4653,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     DirectedShape,
     ReadClockShape,
     ActivationRefusedShape,
+    RolesDroppedShape,
     ConfirmationDecidedShape,
     TicketHeldBackShape,
     PlansDifferShape,

@@ -1,14 +1,19 @@
 // Written by `npm run gen` from spec/cluster/departure.mu. Do not edit.
 
-import { alter, emptySet, has, indices, meets, size, union } from '../../src/core/ops.ts'
+import type { NodeId } from '../../src/core/machine.ts'
+import { alter, emptySet, has, indices, keepKeys, meets, size, union } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { type RoleRecord, recordedHolders } from '../cluster/gate/roles.ts'
+import type { Cluster } from '../cluster/messages.ts'
+import type { Instance } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
 import { runScheduler } from '../cluster/steps.ts'
 import { dependencies, dependents, mayHave } from '../cluster/ticket-loss.ts'
+import { rolesProtocol } from '../cluster/versions.ts'
 import type { Cib, NodeEntry, Ticket } from '../policy/cib.ts'
-import type { Work_ } from '../policy/state.ts'
+import { type Work_, promoted, started } from '../policy/state.ts'
 
 /**
  * Describes the resources that remain after a node's clean shutdown, for the ticket member on the same machine. That member can no
@@ -21,7 +26,7 @@ const { itemAt } = partialOps(file)
 /**
  * `activeHere`: tickets with resources that may be active on this machine. `activeElsewhere`: tickets with resources that may be active
  * on another node, and that the end of the lease would not stop. `lastNode`: no other node is online.
- * (spec/cluster/departure.mu:12)
+ * (spec/cluster/departure.mu:15)
  */
 export type Departure = Rec & {
   readonly activeHere: SortedSet<string>
@@ -44,11 +49,11 @@ const Departure$ = maker<Departure>('activeHere', 'activeElsewhere', 'lastNode')
 
 /**
  * `host` is this node in `cib`, which has it as departed. `unprobed` are resources that an earlier daemon may have left active.
- * (spec/cluster/departure.mu:15)
+ * (spec/cluster/departure.mu:18)
  */
 export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>): Departure {
   const others = new List<NodeEntry>(
-    indices(cib.nodes).items.filter(h => h !== host).map(h => itemAt(cib.nodes, h, '16:17')),
+    indices(cib.nodes).items.filter(h => h !== host).map(h => itemAt(cib.nodes, h, '19:17')),
   )
   let departure: Departure = Departure$({
     activeHere: emptySet<string>(),
@@ -61,7 +66,7 @@ export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>)
   const work = runScheduler(cib).work
   for (const t of dependencies(cib).items) {
     const names = dependents(cib, t)
-    if (meets(names, unprobed) || mayHave(itemAt(cib.nodes, host, '22:40'), names)) {
+    if (meets(names, unprobed) || mayHave(itemAt(cib.nodes, host, '25:40'), names)) {
       departure = alter(departure, { activeHere: union(departure.activeHere, setOf<string>([t.ticket])) })
     }
     if (others.items.some(node2 => mayHave(node2, names) && !(isOnline(node2) && stopsOnLoss(work, t, names)))) {
@@ -71,7 +76,41 @@ export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>)
   return departure
 }
 
-/** spec/cluster/departure.mu:32 */
+/**
+ * Adds the roles that the gate remembers. Another node is not trusted to stop an instance that its history does not show.
+ * (spec/cluster/departure.mu:36)
+ */
+export function withRememberedRoles(
+  departure: Departure,
+  cluster: Cluster,
+  host: number,
+  roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
+  protocol: number,
+): Departure {
+  let departure2: Departure = departure
+  if (protocol < rolesProtocol) {
+    return departure2
+  }
+  for (const t of dependencies(cluster.cib).items) {
+    for (const name2 of dependents(cluster.cib, t).items) {
+      for (const h of keepKeys(
+        cluster.hosts,
+        recordedHolders(roles, setOf<string>([name2]), t.role === promoted ? promoted : started),
+      ).values) {
+        if (h === host) {
+          departure2 = alter(departure2, { activeHere: union(departure2.activeHere, setOf<string>([t.ticket])) })
+        } else if (!mayHave(itemAt(cluster.cib.nodes, h, '43:31'), setOf<string>([name2]))) {
+          departure2 = alter(departure2, {
+            activeElsewhere: union(departure2.activeElsewhere, setOf<string>([t.ticket])),
+          })
+        }
+      }
+    }
+  }
+  return departure2
+}
+
+/** spec/cluster/departure.mu:51 */
 export function stopsOnLoss(work: Work_, t: Ticket, names: SortedSet<string>): boolean {
   return t.loss !== 'freeze' && !work.resources.items.some(r => has(names, r.name) && (!r.managed || r.blocked))
 }

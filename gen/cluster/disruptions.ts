@@ -832,7 +832,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '65a18dd040e0e90d2ebd5e605259021dbb8c318e67db834a3386e9fc20cbb60c',
+  hash: 'c6a4a91400b281f0c31b71c0b620b0738a6e67da0e05f99926d3be1c2c811cb8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'c5e11259494553d67b003e26384a7eb76d76b02a77fc548cde4e8e1f19d77b8f',
+  hash: '7ef6a310b9914553ef267bcbb31d4128082c87843206605935895c3b2543782e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -467,7 +467,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '7af2dd9c6339e772e80f186a88ec80e817dcd08523c9207a16b00f75ecbe38ec',
+  hash: '6a42d19acf7ac66eb1b9955de3854e6452dc0ab8eb140ba62b20e8570199ee98',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '570626f7be15b97d9eae4c9a3a07e7eca20f75aeef3dea2302f5496f1a67caa6',
+  hash: '90f201841aa43ce29dc7fb2aade2b9477bb4d0e5dfbd52858bd1e35e915e2228',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -11,6 +11,7 @@ import {
   get,
   given,
   has,
+  keepKeys,
   keysOf,
   only,
   pairs,
@@ -39,6 +40,7 @@ import {
   recordOf,
   roleIn,
 } from '../cluster/gate/roles.ts'
+import { isAccountedFor } from '../cluster/gate/unproven.ts'
 import { isActionEntry, isMonitorEntry, lastAction, showsFailure } from '../cluster/history-entries.ts'
 import { type Cluster, ClusterShape } from '../cluster/messages.ts'
 import { migratable } from '../cluster/migration.ts'
@@ -98,7 +100,7 @@ const { int, itemAt, max, valueAt } = partialOps(file)
 /**
  * What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
  * period, and have stopped everything that the configuration bans from them. A ring before `rolesProtocol` has no `roles`.
- * (spec/cluster/gate.mu:35)
+ * (spec/cluster/gate.mu:36)
  */
 export type GateView = Rec & {
   readonly cluster: Cluster
@@ -108,7 +110,7 @@ export type GateView = Rec & {
   readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> | null
 }
 
-/** spec/cluster/gate.mu:43 */
+/** spec/cluster/gate.mu:44 */
 export type Refusal =
   | Rec & { readonly kind: 'NotConfigured' }
   | Rec & { readonly kind: 'NotMigratable' }
@@ -123,7 +125,7 @@ export type Refusal =
   | Rec & { readonly kind: 'MayBeActiveOn'; readonly nodes: SortedSet<NodeId> }
   | Rec & { readonly kind: 'ActiveWhileIsolated' }
 
-/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:59) */
+/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:60) */
 export type ActivationRefused = Rec & {
   readonly kind: 'ActivationRefused'
   readonly node: NodeId
@@ -133,7 +135,7 @@ export type ActivationRefused = Rec & {
 
 /**
  * The scheduler takes a resource for stopped, but the gate does not. The site therefore does not report that it has vacated the ticket.
- * (spec/cluster/gate.mu:61)
+ * (spec/cluster/gate.mu:62)
  */
 export type TicketHeldBack = Rec & {
   readonly kind: 'TicketHeldBack'
@@ -215,14 +217,14 @@ const WithoutQuorum$ = maker<Refusal>('kind')
 const OppositeMayBeActive$ = maker<Refusal>('kind', 'resource')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 
-/** spec/cluster/gate.mu:63 */
+/** spec/cluster/gate.mu:64 */
 export function isActivation(job: Job): boolean {
   return among<string>(job.task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
 }
 
 /**
  * Why `node` must not run an activation. `target` is where the resource would become active, which is `node` except for `migrate_to`.
- * (spec/cluster/gate.mu:66)
+ * (spec/cluster/gate.mu:67)
  */
 export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId): Refusal | null {
   const cib = view.cluster.cib
@@ -235,7 +237,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const limits = limitsOf(cib, job.name)
   const role: number = job.task === taskPromote ? promoted : started
-  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '76:42') === 0) {
+  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '77:42') === 0) {
     return NotConfigured$({ kind: 'NotConfigured' })
   }
   if (job.task === taskMigrateTo && (!has(migratable(cib), job.name) || size(limits.tickets) !== 0)) {
@@ -251,7 +253,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   const rediscovers = view.roles !== null &&
     job.task === taskStart &&
     isUnknown(historyAt(view, job, here)) &&
-    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '91:44'), '91:34'))
+    !isProbedOn(limits, itemAt(cib.nodes, valueAt(view.cluster.hosts, node, '92:44'), '92:34'))
   if (present > role && !rediscovers || present === stopped && job.task !== taskStart) {
     return WrongRole$({ kind: 'WrongRole' })
   }
@@ -279,7 +281,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const countsOffline = limits.isCounted && limits.fencing && !recovering
   const nodes = setOf<NodeId>(
-    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '117:65')) || countsOffline).map(
+    pairs(view.cluster.hosts).filter(([n, h]) => isOnline(itemAt(cib.nodes, h, '118:65')) || countsOffline).map(
       ([n, h]) => n
     ),
   )
@@ -287,7 +289,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   if (name2 !== null) {
     return OppositeMayBeActive$({ kind: 'OppositeMayBeActive', resource: name2 })
   } else {}
-  if (valueAt(limits.most, role, '121:6') >= int(size(view.cluster.hosts) * size(numbers), '121:27')) {
+  if (valueAt(limits.most, role, '122:6') >= int(size(view.cluster.hosts) * size(numbers), '122:27')) {
     return null
   }
   const others = without(
@@ -299,8 +301,8 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
     s2 => !others.items.some(t3 => t3.number === s2.number && isMigratingTo(view, job, s2, t3.node)),
   )
   const most: number = recovering
-    ? Math.min(size(held), valueAt(limits.most, role, '125:49'))
-    : valueAt(limits.most, role, '125:73')
+    ? Math.min(size(held), valueAt(limits.most, role, '126:49'))
+    : valueAt(limits.most, role, '126:73')
   return size(rivals) >= most
     ? MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>(rivals.items.map(s3 => s3.node)) })
     : null
@@ -308,10 +310,10 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
 
 /**
  * Unfencing gives the storage back to all that runs on an isolated node. This is the stop of an instance that may still be active
- * there, because its probe or its stop has failed. (spec/cluster/gate.mu:131)
+ * there, because its probe or its stop has failed. (spec/cluster/gate.mu:132)
  */
 export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null {
-  const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '132:50'), '132:27'))
+  const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '133:50'), '133:27'))
   if (!mustProbeFirst(own)) {
     return null
   }
@@ -328,21 +330,21 @@ export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null
 
 /**
  * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
- * (spec/cluster/gate.mu:145)
+ * (spec/cluster/gate.mu:146)
  */
 export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
-  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '146:38'), '146:15')
+  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '147:38'), '147:15')
   return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
 }
 
-/** spec/cluster/gate.mu:150 */
+/** spec/cluster/gate.mu:151 */
 export function constrains(t: Ticket, role: number): boolean {
   return t.role !== promoted || role === promoted
 }
 
 /**
  * The resources that may be active, and that need the absence of one of this resource's tickets, or the reverse.
- * (spec/cluster/gate.mu:153)
+ * (spec/cluster/gate.mu:154)
  */
 export function activeOpposites(
   view: GateView,
@@ -364,7 +366,7 @@ export function activeOpposites(
   return names
 }
 
-/** spec/cluster/gate.mu:169 */
+/** spec/cluster/gate.mu:170 */
 export function possibleHolders(
   view: GateView,
   limits: Limits,
@@ -373,7 +375,7 @@ export function possibleHolders(
   nodes: SortedSet<NodeId>,
   numbers: SortedSet<number | null>,
 ): SortedSet<Slot> {
-  let all: SortedSet<Slot> = emptySet<Slot>()
+  let all: SortedSet<Slot> = renumberedHolders(view, limits, job.name, role, nodes)
   for (const number2 of numbers.items) {
     const slots = setOf<Slot>(nodes.items.map(n => Slot$({ node: n, number: number2 })))
     all = union(all, only(slots, s => highestRoleAt(view, limits, job, s) >= role))
@@ -381,10 +383,39 @@ export function possibleHolders(
   return all
 }
 
-/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:186) */
+/**
+ * The remembered instances whose number is no longer configured, except for those that the scheduler sees and will stop. After a change
+ * of `globally-unique`, each may be any of the new instances. One beyond `clone-max` competes only for a promotion.
+ * (spec/cluster/gate.mu:188)
+ */
+export function renumberedHolders(
+  view: GateView,
+  limits: Limits,
+  name2: string,
+  role: number,
+  nodes: SortedSet<NodeId>,
+): SortedSet<Slot> {
+  let found: SortedSet<Slot> = emptySet<Slot>()
+  for (const [n, records] of pairs(
+    keepKeys(view.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(), nodes),
+  )) {
+    for (const [i, record] of pairs(records)) {
+      if (i.name === name2 &&
+        !has(limits.numbers, i.number) &&
+        roleIn(record) >= role &&
+        (role === promoted || i.number === null || has(limits.numbers, null)) &&
+        !isAccountedFor(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, n, '196:55'), '196:32'), i)) {
+        found = union(found, setOf<Slot>([Slot$({ node: n, number: i.number })]))
+      }
+    }
+  }
+  return found
+}
+
+/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:205) */
 export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
-  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '187:37'), '187:14')
-  const anyRole: number = valueAt(limits.most, promoted, '188:20') > 0 ? promoted : started
+  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '206:37'), '206:14')
+  const anyRole: number = valueAt(limits.most, promoted, '207:20') > 0 ? promoted : started
   if (isUnaccountedFor(view.cluster.cib, node) && !(has(view.excused, slot.node) && isBannedFrom(limits, node))) {
     return anyRole
   }
@@ -410,28 +441,28 @@ export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Sl
   return isTrusted ? stopped : Math.min(anyRole, inferredRoleAt(node, history, limits, least2))
 }
 
-/** spec/cluster/gate.mu:210 */
+/** spec/cluster/gate.mu:229 */
 export function isUnknown(history: History): boolean {
   return history.cleanedUp || size(history.outcomes) === 0
 }
 
-/** spec/cluster/gate.mu:211 */
+/** spec/cluster/gate.mu:230 */
 export function historyAt(view: GateView, job: Job, slot: Slot): History {
   return historyOf(
-    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '212:50'), '212:27')),
+    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '231:50'), '231:27')),
     alter(job, { number: slot.number }),
   )
 }
 
-/** spec/cluster/gate.mu:213 */
+/** spec/cluster/gate.mu:232 */
 export function entriesAt(view: GateView, job: Job, slot: Slot): List<Outcome> {
   return historyAt(view, job, slot).outcomes
 }
 
-/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:216) */
+/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:235) */
 export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
   const entries = entriesAt(view, job, source)
-  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '218:42'), '218:19').name
+  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '237:42'), '237:19').name
   return pendingMigrationTarget(entries) === name2 ||
     given(
       lastAction(entries),
@@ -439,7 +470,7 @@ export function isMigratingTo(view: GateView, job: Job, source: Slot, target: No
     )
 }
 
-/** spec/cluster/gate.mu:226 */
+/** spec/cluster/gate.mu:245 */
 export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean {
   return keysOf(view.cluster.hosts).items.some(
     n => isMigratingTo(view, job, Slot$({ node: n, number: job.number }), target)
@@ -448,7 +479,7 @@ export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean 
 
 /**
  * Such a ring infers the role from the history, as its older members do. `GateInfers` (cluster/models/gate-roles) shows that the result can
- * be too low. (spec/cluster/gate.mu:233)
+ * be too low. (spec/cluster/gate.mu:252)
  */
 export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits, least2: number): number {
   const wasDemoted = !limits.fencesAfterStop &&
@@ -456,12 +487,12 @@ export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits
   const roles = new List<number>(
     history.outcomes.items.map(o => highestRoleAfter(o, has(limits.ignoredFailures, o.task), wasDemoted)),
   )
-  return max(append(roles, least2), '237:10')
+  return max(append(roles, least2), '256:10')
 }
 
 /**
  * The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
- * (spec/cluster/gate.mu:241)
+ * (spec/cluster/gate.mu:260)
  */
 export function highestRoleAfter(o: Outcome, ignored: boolean, wasDemoted: boolean): number {
   const seen = Math.max(stopped, roleShownBy(o.code))

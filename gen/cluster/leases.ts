@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '616f07402073e8ad3c1df98a20429f9fdaec1b11f3b5053a487a08ce9fe99df8',
+  hash: '58fa40e27eb1e5e7ea44fbffc9609f0c3f1651069f7ffe42a400ec04c083a18d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '29b69dd4d686cbea72c66ddfd7a2a46ab6a977583c4f0f429cbb3ece09eeee21',
+  hash: '1e40c539cdd6089966ae3abcea6e5dae6448c765d877d45651b3d99797e25ad7',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

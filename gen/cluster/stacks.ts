@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'cf024fb2ffc69098f240039f0e60204f096fa834c079441e0c517fd0353e85b1',
+  hash: 'b9293518a8295228bd70b1d5ed92ea7ac3f53c2d3f9b4286ad4608d3acd53e2d',
   config: settings.fields,
   phases: [],
   state: rules.state,

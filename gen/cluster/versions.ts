@@ -279,7 +279,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '203052f1f8ac4b14b2b11a37ba4609f4f3269c451d3399c04b051dfc11bf7d86',
+  hash: '55c69811c10f9afab80bcd627103e4544b9b40f3eeaaee13cc9bbd87a6e9022c',
   config: settings.fields,
   phases: [],
   state: rules.state,

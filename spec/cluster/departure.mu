@@ -1,11 +1,14 @@
 /// Describes the resources that remain after a node's clean shutdown, for the ticket member on the same machine. That member can no
 /// longer ask the cluster, and must not let a lease expire while resources that depend on it stay active.
 
+use cluster/gate/roles: RoleTable, recordedHolders
+use cluster/messages: Cluster
 use cluster/peers: isOnline
 use cluster/steps: runScheduler
 use cluster/ticket-loss: dependencies, dependents, mayHave
+use cluster/versions: rolesProtocol
 use policy/cib: Cib, Ticket
-use policy/state: SchedulerState
+use policy/state: SchedulerState, promoted, started
 
 /// `activeHere`: tickets with resources that may be active on this machine. `activeElsewhere`: tickets with resources that may be active
 /// on another node, and that the end of the lease would not stop. `lastNode`: no other node is online.
@@ -27,6 +30,22 @@ fn departureOf(cib: Cib, host: int, unprobed: set<text>): Departure {
     }
   }
   return departure
+}
+
+/// Adds the roles that the gate remembers. Another node is not trusted to stop an instance that its history does not show.
+fn withRememberedRoles(inout departure: Departure, cluster: Cluster, host: int, roles: RoleTable, protocol: int) {
+  if protocol < rolesProtocol { return }
+  for t in dependencies(cluster.cib) {
+    for name in dependents(cluster.cib, t) {
+      for _, h in cluster.hosts & recordedHolders(roles, { name }, if t.role == promoted then promoted else started) {
+        if h == host {
+          departure.activeHere := departure.activeHere + { t.ticket }
+        } else if not mayHave(cluster.cib.nodes[h], { name }) {
+          departure.activeElsewhere := departure.activeElsewhere + { t.ticket }
+        }
+      }
+    }
+  }
 }
 
 fn stopsOnLoss(work: SchedulerState, t: Ticket, names: set<text>): bool =

@@ -22,6 +22,7 @@ use cluster/cleanup: instanceOf
 use cluster/gate/limits: Limits, isBannedFrom, isProbedOn, limitsOf
 use cluster/gate/memory: GateMemory, Slot, holdersOf, isUnaccountedFor, pendingMigrationTarget
 use cluster/gate/roles: RoleTable, hasPendingAction, instanceIn, recordOf, roleIn
+use cluster/gate/unproven: isAccountedFor
 use cluster/messages: Cluster
 use cluster/migration: migratable
 use cluster/outcomes: Job, historyOf, isActionEntry, isConfigured, isMonitorEntry, jobFor, lastAction, nodeHistoryOf,
@@ -174,12 +175,30 @@ fn possibleHolders(
   nodes: set<Node>,
   numbers: set<int?>
 ): set<Slot> {
-  var all: set<Slot> = {}
+  var all = renumberedHolders(view, limits, job.name, role, nodes)
   for number in numbers {
     let slots = { Slot(node: n, number: number) for n in nodes }
     all := all + { s for s in slots where highestRoleAt(view, limits, job, s) >= role }
   }
   return all
+}
+
+/// The remembered instances whose number is no longer configured, except for those that the scheduler sees and will stop. After a change
+/// of `globally-unique`, each may be any of the new instances. One beyond `clone-max` competes only for a promotion.
+fn renumberedHolders(view: GateView, limits: Limits, name: text, role: int, nodes: set<Node>): set<Slot> {
+  var found: set<Slot> = {}
+  for n, records in (view.roles ?? {}) & nodes {
+    for i, record in records {
+      if i.name == name
+        and i.number not in limits.numbers
+        and roleIn(record) >= role
+        and (role == promoted or i.number == None or None in limits.numbers)
+        and not isAccountedFor(view.cluster.cib.nodes[view.cluster.hosts[n]], i) {
+        found := found + { Slot(node: n, number: i.number) }
+      }
+    }
+  }
+  return found
 }
 
 /// The highest role that the job's resource may have in a slot.

@@ -11,6 +11,7 @@ import {
   type RoleBasis,
   type RoleRecord,
   hasPendingAction,
+  mayBeSameNumber,
   recordOf,
   recordsOn,
   roleIn,
@@ -87,7 +88,7 @@ export function instancesLoweredBy(
     emptySet<string>()
   return setOf<Instance>(
     pairs(recordsOn(table, c.node)).filter(
-      ([i, record]) => has(names, i.name) && (c.number === null || c.number === i.number) && roleIn(record) > c.role
+      ([i, record]) => has(names, i.name) && mayBeSameNumber(c.number, i.number) && roleIn(record) > c.role
     ).map(([i, record]) => i),
   )
 }

@@ -50,7 +50,7 @@ export type RoleRecord = Rec & { readonly role: number; readonly basis: RoleBasi
 
 /**
  * At startup: the instances that earlier daemons may have left active since the machine has booted.
- * (spec/cluster/gate/roles.mu:140)
+ * (spec/cluster/gate/roles.mu:145)
  */
 export type ActiveSinceBoot = Rec & { readonly kind: 'ActiveSinceBoot'; readonly instances: SortedSet<Instance> }
 
@@ -101,7 +101,15 @@ export function instanceIn(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/** spec/cluster/gate/roles.mu:35 */
+/**
+ * Whether two numbers may denote one instance. A change of `globally-unique` adds or removes the number.
+ * (spec/cluster/gate/roles.mu:36)
+ */
+export function mayBeSameNumber(one: number | null, other: number | null): boolean {
+  return one === null || other === null || one === other
+}
+
+/** spec/cluster/gate/roles.mu:37 */
 export function recordsOn(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -109,7 +117,7 @@ export function recordsOn(
   return get(table, node) ?? emptyMap<Instance, RoleRecord>()
 }
 
-/** spec/cluster/gate/roles.mu:36 */
+/** spec/cluster/gate/roles.mu:38 */
 export function recordOf(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -118,7 +126,7 @@ export function recordOf(
   return get(recordsOn(table, node), instance) ?? noRecord
 }
 
-/** spec/cluster/gate/roles.mu:39 */
+/** spec/cluster/gate/roles.mu:41 */
 export function setRecord(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -139,7 +147,7 @@ export function setRecord(
   return table2
 }
 
-/** The nodes on which one of these resources may have at least this role. (spec/cluster/gate/roles.mu:47) */
+/** The nodes on which one of these resources may have at least this role. (spec/cluster/gate/roles.mu:49) */
 export function recordedHolders(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   names: SortedSet<string>,
@@ -154,7 +162,7 @@ export function recordedHolders(
 
 /**
  * The role that an instance may have from the beginning of an action, whatever its result. If an instance without a record has to be
- * stopped, nothing is known of its role. (spec/cluster/gate/roles.mu:54)
+ * stopped, nothing is known of its role. (spec/cluster/gate/roles.mu:56)
  */
 export function roleDuring(task: string, before2: number): number {
   return task === taskMonitor
@@ -164,7 +172,7 @@ export function roleDuring(task: string, before2: number): number {
         : Math.max(before2, started)
 }
 
-/** An action begins. `mayArrive`: a migration can still reach the node. (spec/cluster/gate/roles.mu:60) */
+/** An action begins. `mayArrive`: a migration can still reach the node. (spec/cluster/gate/roles.mu:62) */
 export function afterBeginning(record: RoleRecord, task: string, mayArrive: boolean): RoleRecord {
   return task === taskPromote
     ? RoleRecord$({ role: Math.max(record.role, started), basis: PromotionBegun$({ kind: 'PromotionBegun' }) })
@@ -178,14 +186,14 @@ export function afterBeginning(record: RoleRecord, task: string, mayArrive: bool
       })
 }
 
-/** A migration to the node begins. (spec/cluster/gate/roles.mu:69) */
+/** A migration to the node begins. (spec/cluster/gate/roles.mu:71) */
 export function expectingArrival(record: RoleRecord): RoleRecord {
   return RoleRecord$({ role: Math.max(roleIn(record), started), basis: ArrivalExpected$({ kind: 'ArrivalExpected' }) })
 }
 
 /**
  * The role that a result proves, if any. `waived`: the operation has `on-fail=ignore`. For a stop or a demotion, that is the operator's
- * standing confirmation, provided that the agent is installed. (spec/cluster/gate/roles.mu:74)
+ * standing confirmation, provided that the agent is installed. (spec/cluster/gate/roles.mu:76)
  */
 export function roleProvenBy(o: Outcome, waived: boolean): number | null {
   const succeeded = o.status === statusDone && !showsFailure(o)
@@ -196,7 +204,7 @@ export function roleProvenBy(o: Outcome, waived: boolean): number | null {
   return counts ? get(mapOf<string, number>([[taskStop, stopped], [taskDemote, started]]), o.task) : null
 }
 
-/** Whether the scheduler takes no notice of this failed probe. (spec/cluster/gate/roles.mu:82) */
+/** Whether the scheduler takes no notice of this failed probe. (spec/cluster/gate/roles.mu:84) */
 export function isMasked(o: Outcome, waived: boolean): boolean {
   return waived || among<number>(o.code, exitInvalidParameter, exitNotInstalled) || o.status === statusNotInstalled
 }
@@ -204,7 +212,7 @@ export function isMasked(o: Outcome, waived: boolean): boolean {
 /**
  * The role that a result allows if it proves none. A failed probe allows any. As in Pacemaker, a missing agent and rejected parameters
  * are no sign of an active instance, but they do not lower the role of one that is known.
- * (spec/cluster/gate/roles.mu:87)
+ * (spec/cluster/gate/roles.mu:89)
  */
 export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): number {
   if (o.task === taskMonitor && o.interval === 0 && showsFailure(o) && !isMasked(o, waived)) {
@@ -216,7 +224,7 @@ export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): num
 
 /**
  * An action or a recurring monitor has ended. `isLatest`: nothing has begun or been seen since.
- * (spec/cluster/gate/roles.mu:96)
+ * (spec/cluster/gate/roles.mu:98)
  */
 export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLatest: boolean): RoleRecord {
   const proven = roleProvenBy(o, waived)
@@ -234,22 +242,22 @@ export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLa
   })
 }
 
-/** spec/cluster/gate/roles.mu:108 */
+/** spec/cluster/gate/roles.mu:110 */
 export function hasPendingAction(entries: List<Outcome>): boolean {
   return entries.items.some(o => isActionEntry(o) && o.status === statusPending)
 }
 
-/** spec/cluster/gate/roles.mu:110 */
+/** spec/cluster/gate/roles.mu:112 */
 export function isRoleResult(o: Outcome): boolean {
   return (isActionEntry(o) || isMonitorEntry(o)) && o.status !== statusPending
 }
 
-/** spec/cluster/gate/roles.mu:111 */
+/** spec/cluster/gate/roles.mu:113 */
 export function isWaived(cib: Cib, history: History, o: Outcome): boolean {
   return isActionEntry(o) && showsFailure(o) && isFailureWaived(cib, history.name, o.task)
 }
 
-/** A result is delivered. `history` has recorded it. (spec/cluster/gate/roles.mu:115) */
+/** A result is delivered. `history` has recorded it. (spec/cluster/gate/roles.mu:117) */
 export function afterDelivery(record: RoleRecord, o: Outcome, history: History, cib: Cib): RoleRecord {
   return isRoleResult(o)
     ? afterEntry(record, o, isWaived(cib, history, o), !hasPendingAction(history.outcomes))
@@ -258,7 +266,7 @@ export function afterDelivery(record: RoleRecord, o: Outcome, history: History, 
 
 /**
  * Applies a reported history, which may have results that were never delivered. It lowers the role only if it `isCurrent`.
- * (spec/cluster/gate/roles.mu:120)
+ * (spec/cluster/gate/roles.mu:122)
  */
 export function afterHistory(record: RoleRecord, history: History, cib: Cib, isCurrent: boolean): RoleRecord {
   let record2: RoleRecord = record
@@ -273,8 +281,8 @@ export function afterHistory(record: RoleRecord, history: History, cib: Cib, isC
   for (const i of indices(results).items) {
     record2 = afterEntry(
       record2,
-      itemAt(results, i, '127:34'),
-      isWaived(cib, history, itemAt(results, i, '127:69')),
+      itemAt(results, i, '129:34'),
+      isWaived(cib, history, itemAt(results, i, '129:69')),
       isSettled && i === size(results) - 1,
     )
   }
@@ -284,4 +292,12 @@ export function afterHistory(record: RoleRecord, history: History, cib: Cib, isC
     }
   }
   return record2
+}
+
+/**
+ * The instances that a node has to store, for the `ActiveSinceBoot` of its next daemon.
+ * (spec/cluster/gate/roles.mu:139)
+ */
+export function activeInstances(records: SortedMap<Instance, RoleRecord>): SortedSet<Instance> {
+  return setOf<Instance>(pairs(records).filter(([i, record]) => roleIn(record) > stopped).map(([i, record]) => i))
 }

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: 'f69488f01bfecaa94af96f77dc8bc62c072b8dd36b6d7122eccf50664bd57a62',
+  hash: 'de5703eaa896d705a101d8e9b73655bb17f0372c1fec5b071a5efe4a9a59682f',
   config: settings.fields,
   phases: [],
   state: rules.state,

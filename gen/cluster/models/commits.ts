@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: 'b867e530953eeea9b33855ec610b2d8055ce896cf7b326bf201b8cdea83e2f53',
+  hash: 'e1e02ef1adc2bb1383a5c64dc861065476c27ecfd1086723077a7b38eddfadbf',
   config: settings.fields,
   phases: [],
   state: rules.state,

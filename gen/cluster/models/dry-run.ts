@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '35ff4efa2be070bc3df197a173be26fc34e8dac447f38ad7fb48b1f469261030',
+  hash: '28f98812f1d1a52e139d7e1d4e41d97e999dc57cb4847dc30ca221c8c4de1794',
   config: settings.fields,
   phases: [],
   state: rules.state,

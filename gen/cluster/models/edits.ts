@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'aa2c99d31938436096c9c2b8426851a2a378f70ae750c76e65023af8a29ea586',
+  hash: 'cc85270548fd4252c71a5faaf2895971b97883a8bb95e10130e2afb632666ef4',
   config: settings.fields,
   phases: [],
   state: rules.state,

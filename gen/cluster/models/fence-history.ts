@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'ec540c95c0192e5b9d18738c18895f3687eb7ecdc6da7b1b3c609e3d18bdb595',
+  hash: '90f610dc6263f08f9b041ececbc801b84b0007a23e2749fc797641d86894c27b',
   config: settings.fields,
   phases: [],
   state: rules.state,

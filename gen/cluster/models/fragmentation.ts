@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'b8f6e321124af4e9ef856fd907c164be6b6be413d38a0995465f07530361de61',
+  hash: '7876305bf56f5b6b4a811c17a007fb51eca21a4679a1899c6b7cd485eb4ed8f5',
   config: settings.fields,
   phases: [],
   state: rules.state,

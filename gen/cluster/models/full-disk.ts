@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'aa46122849666f5d532c107ff6d717e49fe38184342f5495fe5212a7f5bf3fb8',
+  hash: '47e1204fce14e30d3218980f62e8d10e8893b68c3a4a468321b7d2adc7cb26ec',
   config: settings.fields,
   phases: [],
   state: rules.state,

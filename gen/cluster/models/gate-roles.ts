@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'dad71daba9b7f86fd86fd1b677297cdac26577b0982271f089ec89a72dfcec02',
+  hash: 'd019eba9fbcf98b4ec6b0fdc475a955b86e121a53a7c0ec8e7c627b204a916d6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -98,7 +98,7 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/gate-rules.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/gate-rules.mu:368 */
+/** spec/cluster/models/gate-rules.mu:381 */
 export type AskGate = Rec & { readonly kind: 'AskGate' }
 
 export const AskGateShape: RecordShape = { kind: 'record', name: 'AskGate', tag: true, fields: [] }
@@ -119,9 +119,9 @@ const TicketIsGranted$ = maker<Refusal>('kind', 'ticket')
 const WithoutQuorum$ = maker<Refusal>('kind')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
 const RoleConfirmation$ = maker<RoleConfirmation>('resource', 'number', 'node', 'role')
+const FromResults$ = maker<RoleBasis>('kind')
 const RoleRecord$ = maker<RoleRecord>('role', 'basis')
 const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
-const FromResults$ = maker<RoleBasis>('kind')
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const ArrivalExpected$ = maker<RoleBasis>('kind')
 
@@ -631,7 +631,26 @@ export function isRemembered(view: GateView, task: string, holder: NodeId): bool
   )
 }
 
-/** spec/cluster/models/gate-rules.mu:275 */
+/** Only the gate knows of this instance on node 2. (spec/cluster/models/gate-rules.mu:276) */
+export function withNumbered(view: GateView, number2: number): GateView {
+  let view2: GateView = view
+  const instance = alter(instanceIn(probe), { number: number2 })
+  view2 = alter(view2, {
+    roles: mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
+      [
+        [
+          2,
+          mapOf<Instance, RoleRecord>(
+            [[instance, RoleRecord$({ role: started, basis: FromResults$({ kind: 'FromResults' }) })]],
+          ),
+        ],
+      ],
+    ),
+  })
+  return view2
+}
+
+/** spec/cluster/models/gate-rules.mu:281 */
 export function reportOfThird(role: number, basis: RoleBasis): RoleReport {
   return RoleReport$({
     roles: mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
@@ -643,7 +662,7 @@ export function reportOfThird(role: number, basis: RoleBasis): RoleReport {
 
 /**
  * Whether node 1's record of the absent node 3 from ring 4 survives, if node 2 has none.
- * (spec/cluster/models/gate-rules.mu:279)
+ * (spec/cluster/models/gate-rules.mu:285)
  */
 export function outweighs(seq: number, clean: boolean): boolean {
   return size(
@@ -661,7 +680,7 @@ export function outweighs(seq: number, clean: boolean): boolean {
     0
 }
 
-/** spec/cluster/models/gate-rules.mu:287 */
+/** spec/cluster/models/gate-rules.mu:293 */
 export function wrongRoleExamples(): SortedSet<string> {
   const clone = ran(running(withOnFail(promotable(sized(3), false), taskStop, 0, 'block')), 3, taskStart, exitOk)
   const primary = ran(clone, 1, taskPromote, exitOk)
@@ -723,6 +742,12 @@ export function wrongRoleExamples(): SortedSet<string> {
           taskStart,
           2,
         ),
+      ],
+      ['a number that is no longer configured', isRemembered(withNumbered(probed(sized(3)), 0), taskStart, 2)],
+      [
+        'an instance beyond clone-max',
+        startOf(withNumbered(probed(withOption(twoOfThree(true), 'enable-startup-probes', false)), 2), 'web', 0) ===
+          null,
       ],
       [
         'a confirmation',
@@ -799,7 +824,7 @@ function react(name: string): Reaction<GateExaminerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate-rules.mu:374 */
+/** spec/cluster/models/gate-rules.mu:387 */
 function onAskGate(x: GateExaminerWork): void {
   const { state } = x
   state.wrong = x.wrote(0, union(wrongExamples(), wrongRoleExamples()))
@@ -812,7 +837,7 @@ const settings: Settings<GateExaminerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 374, column: 16, text: 'wrong := Some(wrongExamples() + wrongRoleExamples())', field: 'wrong' },
+  /* 0 */ { kind: 'assign', file, line: 387, column: 16, text: 'wrong := Some(wrongExamples() + wrongRoleExamples())', field: 'wrong' },
 ]
 
 const rules: Rules<GateExaminerConfig, GateExaminerState> = {
@@ -824,7 +849,7 @@ const rules: Rules<GateExaminerConfig, GateExaminerState> = {
   draft: (before, write) => produce<GateExaminerState, Open<GateExaminerState>>(before, write),
 }
 
-/** spec/cluster/models/gate-rules.mu:370 */
+/** spec/cluster/models/gate-rules.mu:383 */
 export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   hears: AskGate,
   emits: never,
@@ -833,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'd90337798369b76061be5adb208b33435eec9109f574688f88dd16664e215ecf',
+  hash: '31c43c8a55ced960ea7c0061dd196896b48764af60f06c28a17ced559255f0a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '1e1ab3492cf1ebd8f30d7655563225875518e5f8efe4b09eb2f34d4d3bf0b013',
+  hash: 'eac46534acc482d7fad1dafa863d7a89e921a3e231c8e1e416e97bddc7ea0a1b',
   config: settings.fields,
   phases: [],
   state: rules.state,

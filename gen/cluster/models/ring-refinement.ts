@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '3056571ec17d19336377b68400ccc3a4600e0671cfc6cc31f0b05269b8253e95',
+  hash: 'a0e1f7265c03ff2ae7031dcd8b463c04de546101bf89b1bfb8c1a8533996d0be',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'ff324b70cdb6d88816a8c687e73806bb5cafe92701fd46af90200ba12420a0b3',
+  hash: 'e1ddab5d03d83c6ad4c2d00698142f87ce6b81480df11f05d99cec59c2f757af',
   config: settings.fields,
   phases: [],
   state: rules.state,

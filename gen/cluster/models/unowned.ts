@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '136487f3d5934f8bce8abca4f74a68ae30f8e16f4e50bc2bc70803f2c8ec90c1',
+  hash: '2a188abefa396a9f27b47ea044f223d96ba21b1034dc80103a65f3ac1c5b0715',
   config: settings.fields,
   phases: [],
   state: rules.state,

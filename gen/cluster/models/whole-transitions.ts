@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: 'd306aa3a5fe006606c7e418c394fcc4cf8a4ede939eb9bf63276c49c39459595',
+  hash: 'dd9fdde6bff1ce58dbfa09d0571ac0560a52475d5d22620a5381da7aa20abedf',
   config: settings.fields,
   phases: [],
   state: rules.state,

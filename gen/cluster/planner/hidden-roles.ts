@@ -4,7 +4,14 @@ import type { NodeId } from '../../../src/core/machine.ts'
 import { alter, has, indices, keepKeys, keysOf, pairs } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedMap } from '../../../src/core/value.ts'
-import { type RoleRecord, hasPendingAction, isMasked, isWaived, roleIn } from '../../cluster/gate/roles.ts'
+import {
+  type RoleRecord,
+  hasPendingAction,
+  isMasked,
+  isWaived,
+  mayBeSameNumber,
+  roleIn,
+} from '../../cluster/gate/roles.ts'
 import { lastAction, showsFailure } from '../../cluster/history-entries.ts'
 import { isPromotableClone } from '../../cluster/migration.ts'
 import { type Instance, type Own, nodeHistoryOf } from '../../cluster/outcomes.ts'
@@ -72,7 +79,7 @@ export function withProbeReplaced(cib: Cib, host: number, name2: string, number2
     matched: {
       if (probe !== null) {
         if (history.name === name2 &&
-          history.number === number2 &&
+          mayBeSameNumber(history.number, number2) &&
           probe.task === taskMonitor &&
           showsFailure(probe) &&
           isMasked(probe, isWaived(cib2, history, probe)) &&

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '70530f1d23f9d1265365944d7ac79253ffdf29a079b8b886a8c7d4595309c609',
+  hash: '9670019393adfb4587c9ac779a3be0b7e49ec5358612805d968c40033996b1c9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '9c61115707073b7b5e1de67a2c3e1f2a34771f9fe3b87f6242d37c75b1c1ea7d',
+  hash: '03bf3f1c849b9deef503b3ae5e760f64c0a42d9fb73e5457e00e8fc3a1cffcf0',
   config: settings.fields,
   phases: [],
   state: rules.state,

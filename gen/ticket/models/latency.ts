@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'be29bd8ae51c1db32e1f098724691eaac77c77a118de68a76c2495c7bb04fa72',
+  hash: '048e5e318aa3fe5460ad6dc882cb314cb8422fb2ae052a34cdc30933285e2ca0',
   config: settings.fields,
   phases: [],
   state: rules.state,

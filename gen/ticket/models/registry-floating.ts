@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '111a865083431ea3aa9eeebf5b7095c5e20750cc4b3f5b3005a7acc38dbb9ccf',
+  hash: '0527b72fee270fbf92bc0973fefba72fc5739262ba28971fb068d0a50bfb2845',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,11 +4,12 @@
 /// step, and aborts the transition if the result was not expected.
 
 use policy/ocf: taskMigrateFrom, taskPromote
-use cluster/outcomes: Job, AgentResult, isNewFailure, lastAction, outcomesOf, mustRecord, sameResource,
+use cluster/outcomes: Job, AgentResult, isNewFailure, isProbe, lastAction, outcomesOf, mustRecord, sameResource,
   withUnfencedMark, withOutdatedParameters, failed
 use cluster/agent-calls: foundActive
 use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
+use cluster/gate/limits: isFailureWaived
 use cluster/migration: Route, concerns, continuations, isReprobe, repeatsFailedProbe
 use cluster/peers: asFenced
 use cluster/rejoining: isSurvivor, withoutProbeFirst
@@ -32,8 +33,12 @@ part of Controller {
         let command: StepCommand = RunOperation(host: h, job: job)
         let mine = get(index.flying, command) ?? {}
         let reprobe = exists id in mine: isReprobe(steps[id])
-        // Where the agent is missing, each such probe fails alike. Another transition would only repeat it.
-        let isKnownFailure = reprobe and ringProtocol >= rolesProtocol and repeatsFailedProbe(previous, ending)
+        // Where the agent is missing, each such probe fails alike. Another transition would only repeat it. The scheduler also repeats a
+        // failed probe with `on-fail=ignore` in every transition.
+        let isKnownFailure =
+          ringProtocol >= rolesProtocol
+            and repeatsFailedProbe(previous, ending)
+            and (reprobe or mine != {} and isProbe(job) and isFailureWaived(replica.cluster.cib, job.name, job.task))
         finish(mine)
         if mine != {} and not failed(job, ending) or isKnownFailure {
           followMigration(job, reprobe, get(routes, min(mine)))

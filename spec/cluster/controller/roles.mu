@@ -2,7 +2,7 @@
 ///
 /// On a ring before `rolesProtocol`, nothing depends on the records. A member still keeps its own, for the first ring that does.
 
-use policy/state: promoted, started
+use policy/state: started
 use cluster/cleanup: instanceOf
 use cluster/gate: TicketHeldBack
 use cluster/gate/confirmation: ConfirmationDecided, applyConfirmation, instancesLoweredBy, objectionTo
@@ -11,10 +11,10 @@ use cluster/gate/memory: Slot
 use cluster/gate/role-reports: RoleReport, rolesOfAbsent, rolesOfMember
 use cluster/gate/roles: ActiveSinceBoot, RoleTable, afterBeginning, afterDelivery, afterHistory, expectingArrival,
   instanceIn, leftActive, recordOf, recordedHolders, setRecord
+use cluster/gate/unproven: RolesDropped, holdersOfTicket, unprovenHolders
 use cluster/messages: Announce, RoleConfirmation, ringNodesOf
 use cluster/outcomes: AgentResult, Job, cancelsMonitors, historyOf, outcome
 use cluster/peers: isOnline
-use cluster/ticket-loss: dependencies, dependents
 use cluster/versions: rolesProtocol
 
 part of Controller {
@@ -73,6 +73,13 @@ part of Controller {
     emit Announce(msg: RolesKnown(ring, report: RoleReport(roles: roles, mayHaveForgotten: mayHaveForgotten)))
   }
 
+  /// The members of an older ring must plan alike, so they cannot refuse what its oldest member admits.
+  routine reportDroppedRoles() {
+    for name, nodes in unprovenHolders(replica.cluster, roles) {
+      emit RolesDropped(resource: name, nodes: nodes)
+    }
+  }
+
   routine mergeRoles() {
     if ringProtocol >= rolesProtocol {
       let merged =
@@ -114,22 +121,9 @@ part of Controller {
       then recordedHolders(bindingRoles() & nodes, { r.name for r in replica.cluster.cib.resources }, started)
     else {}
 
-  /// The resources that may still have a role which needs this ticket, with the nodes of each.
-  fn ticketHolders(ticket: text): map<text, set<Node>> {
-    var all: map<text, set<Node>> = {}
-    let table = bindingRoles()
-    for t in [one for one in dependencies(replica.cluster.cib) where one.ticket == ticket] {
-      for name in dependents(replica.cluster.cib, t) {
-        let nodes = recordedHolders(table, { name }, if t.role == promoted then promoted else started)
-        if nodes != {} { all[name] := nodes }
-      }
-    }
-    return all
-  }
-
   /// Whether the records confirm the scheduler's view that nothing runs with this ticket.
   routine confirmsVacancy(ticket: text): bool {
-    let holders = ticketHolders(ticket)
+    let holders = holdersOfTicket(replica.cluster, bindingRoles(), ticket)
     for name, nodes in holders { emit TicketHeldBack(ticket, resource: name, nodes: nodes) }
     return holders == {}
   }

@@ -20,7 +20,7 @@ use cluster/reload: comparisonsDue
 use cluster/roster: rosterOf
 use cluster/steps: fencingIn, hostOf, isUnblocked, readySteps, taskOf, unabortable
 use cluster/ticket-loss: mayHave, mayRunWithoutTicket, isVacated, underDeadman, withoutTicket
-use cluster/versions: deadManProtocol, identityProtocol, unfencingProtocol
+use cluster/versions: deadManProtocol, identityProtocol, rolesProtocol, unfencingProtocol
 use cluster/rejoining: unfencingFirst
 use cluster/recheck: nextExpiryIn
 use cluster/nodelist: RosterChanged
@@ -29,7 +29,12 @@ use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNe
   shutdownBarrierId, ringNodesOf
 
 part of Controller {
-  on ProtocolAgreed(protocol) { ringProtocol := protocol }
+  on ProtocolAgreed(protocol) {
+    if protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh {
+      reportDroppedRoles()
+    }
+    ringProtocol := protocol
+  }
 
   /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
   /// at the call, and is not stored.

@@ -5,7 +5,7 @@ use policy/ocf: roleShownBy, statusDone, taskStart
 use policy/state: stopped
 use cluster/cleanup: CleanupRequest, instanceOf, resourcesOf
 use cluster/gate/memory: isUnaccountedFor
-use cluster/gate/roles: RoleRecord, RoleTable, hasPendingAction, recordOf, recordsOn, roleIn, setRecord
+use cluster/gate/roles: RoleRecord, RoleTable, hasPendingAction, mayBeSameNumber, recordOf, recordsOn, roleIn, setRecord
 use cluster/messages: Cluster, RoleConfirmation
 use cluster/outcomes: Instance, isMonitorEntry, lastAction, nodeHistoryOf, showsFailure
 use cluster/peers: isOnline
@@ -26,7 +26,7 @@ fn instancesLoweredBy(c: RoleConfirmation, table: RoleTable, cluster: Cluster): 
   return {
     i
     for i, record in recordsOn(table, c.node)
-    where i.name in names and (c.number == None or c.number == i.number) and roleIn(record) > c.role
+    where i.name in names and mayBeSameNumber(c.number, i.number) and roleIn(record) > c.role
   }
 }
 

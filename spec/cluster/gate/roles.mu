@@ -32,6 +32,8 @@ type RoleTable = map<Node, NodeRoles>
 fn roleIn(record: RoleRecord): int = if record.basis == PromotionBegun then promoted else record.role
 
 fn instanceIn(job: Job): Instance = Instance(name: job.name, number: job.number)
+/// Whether two numbers may denote one instance. A change of `globally-unique` adds or removes the number.
+fn mayBeSameNumber(one: int?, other: int?): bool = one == None or other == None or one == other
 fn recordsOn(table: RoleTable, node: Node): NodeRoles = get(table, node) ?? {}
 fn recordOf(table: RoleTable, node: Node, instance: Instance): RoleRecord =
   get(recordsOn(table, node), instance) ?? noRecord
@@ -132,6 +134,9 @@ fn afterHistory(inout record: RoleRecord, history: History, cib: Cib, isCurrent:
     }
   }
 }
+
+/// The instances that a node has to store, for the `ActiveSinceBoot` of its next daemon.
+fn activeInstances(records: NodeRoles): set<Instance> = { i for i, record in records where roleIn(record) > stopped }
 
 /// An instance that an earlier daemon has left on a machine that has not been reset since.
 const leftActive: RoleRecord = RoleRecord(role: promoted, basis: FromResults)

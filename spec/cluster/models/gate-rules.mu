@@ -272,6 +272,12 @@ fn isRemembered(view: GateView, task: text, holder: Node): bool =
     refusalOf(view with { roles: None }, 3, jobFor(task), 3)
   )
 
+/// Only the gate knows of this instance on node 2.
+fn withNumbered(inout view: GateView, number: int) {
+  let instance = instanceIn(probe) with { number: Some(number) }
+  view.roles := Some({ 2: { instance: RoleRecord(role: started, basis: FromResults) } })
+}
+
 fn reportOfThird(role: int, basis: RoleBasis): RoleReport =
   RoleReport(roles: { 3: { instanceIn(probe): RoleRecord(role: role, basis: basis) } }, mayHaveForgotten: false)
 
@@ -349,6 +355,13 @@ fn wrongRoleExamples(): set<text> {
       taskStart,
       2
     ),
+    "a number that is no longer configured": isRemembered(withNumbered(probed(sized(3)), 0), taskStart, 2),
+    "an instance beyond clone-max": startOf(
+      withNumbered(probed(withOption(twoOfThree(true), "enable-startup-probes", false)), 2),
+      "web",
+      Some(0)
+    )
+      == None,
     "a confirmation": objectionOn(blocked, 1) == None and verdict(confirmed(blocked, started), 3, taskPromote) == None,
     "a confirmation of too little": isRemembered(confirmed(missing, started), taskStart, 1)
       and verdict(confirmed(missing, stopped), 3, taskStart) == None,

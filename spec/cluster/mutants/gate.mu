@@ -178,6 +178,12 @@ mutant GateTrustsEarlyProbes of GateExaminer on GateRules {
   caught by asSpecified
 }
 
+/// A change of `globally-unique` hides a remembered instance.
+mutant GateForgetsRenumbered of GateExaminer on GateRules {
+  change `and i.number not in limits.numbers` to `and false`
+  caught by asSpecified
+}
+
 /// A failed stop hides the failed demotion before it.
 mutant GateForgetsFailedDemotion of GateExaminer on GateRules {
   change `and f.task == taskDemote` to `and false`

@@ -6,7 +6,7 @@
 use policy/cib: Cib
 use policy/ocf: exitOk, statusDone, taskMonitor, taskPromote, taskStart
 use policy/state: promoted, started
-use cluster/gate/roles: RoleTable, hasPendingAction, isMasked, isWaived, roleIn
+use cluster/gate/roles: RoleTable, hasPendingAction, isMasked, isWaived, mayBeSameNumber, roleIn
 use cluster/migration: isPromotableClone
 use cluster/outcomes: lastAction, nodeHistoryOf, showsFailure
 use cluster/peers: isOnline, withNodeHistory
@@ -39,7 +39,7 @@ fn withProbeReplaced(inout cib: Cib, host: int, name: text, number: int?, task: 
     let history = own.histories[i]
     if lastAction(history.entries) is Some(probe)
       and history.name == name
-      and history.number == number
+      and mayBeSameNumber(history.number, number)
       and probe.task == taskMonitor
       and showsFailure(probe)
       and isMasked(probe, isWaived(cib, history, probe))

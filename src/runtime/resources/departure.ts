@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import { departureOf } from '../../../gen/cluster/departure.ts'
+import { departureOf, withRememberedRoles } from '../../../gen/cluster/departure.ts'
 import { setOf } from '../../core/value.ts'
 import { departureFile, printDeparture } from '../daemon/departure-record.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -24,9 +24,10 @@ export function departureRecorder(
   }
 
   function record(): void {
-    const { replica, inherited } = controller()
+    const { replica, inherited, roles, ringProtocol } = controller()
     const unprobed = setOf([...inherited].map(([job]) => job.name))
-    const departure = departureOf(replica.cluster.cib, here(), unprobed)
+    const shown = departureOf(replica.cluster.cib, here(), unprobed)
+    const departure = withRememberedRoles(shown, replica.cluster, here(), roles, ringProtocol)
     for (const ticket of departure.activeHere)
       log(
         'ticket',

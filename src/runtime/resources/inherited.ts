@@ -6,6 +6,7 @@ import {
   inheritedRecordAfter,
   inheritedRecordBefore,
 } from '../../../gen/cluster/agent-calls.ts'
+import { activeInstances } from '../../../gen/cluster/gate/roles.ts'
 import { type Instance, type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
@@ -13,6 +14,7 @@ import { activeRecordFile } from './active-record.ts'
 import type { ActionResult, Operation } from './agents/operation.ts'
 import type { ResourceContext } from './context.ts'
 import { instanceOf, parametersOf } from './operations.ts'
+import { rememberedFile } from './remembered-instances.ts'
 
 /**
  * Resources outlive a daemon that is killed, or stopped in maintenance mode. If the CIB drops or changes one meanwhile, only the
@@ -26,11 +28,14 @@ export interface Inheritance {
   readonly note: (job: Job, operation: Operation, result?: ActionResult) => void
   /** The recorded instances that were active since the machine has booted. Without boot ids, that may be any. */
   readonly activeSinceBoot: () => readonly Instance[]
+  /** Stores the gate's records of this node, if they have changed. */
+  readonly remember: (records: NodeRoles | undefined) => void
   /** An operator has confirmed that the instance is stopped. */
   readonly forget: (instance: Instance) => void
   readonly close: () => void
 }
 
+type NodeRoles = Parameters<typeof activeInstances>[0]
 type Pairs = readonly (readonly [string, string])[]
 
 interface Entry {
@@ -63,6 +68,10 @@ export function inheritanceOf(
   const entries = new Map(load().map(one => [instanceOf(one.probe), one]))
   const reloading = new Map<string, string>()
   const boot = system.bootId()
+  const remembered = rememberedFile(system.files, folder, boot, text => log('resource', text, 'warning'))
+  const isSinceBoot = (entry?: Entry) => entry !== undefined && (!boot || !entry.boot || entry.boot === boot)
+  /** Null until the controller has merged its records with those of a ring. */
+  let roles: NodeRoles | undefined | null = null
   let failing = false
   let cancel: (() => void) | undefined
 
@@ -80,6 +89,11 @@ export function inheritanceOf(
     }
   }
 
+  function withoutEntry(): readonly Instance[] {
+    if (roles === null) return remembered.loaded
+    return roles ? activeInstances(roles).items.filter(one => !isSinceBoot(entries.get(instanceOf(one)))) : []
+  }
+
   function save(): void {
     if (!cancel) return
     cancel()
@@ -87,6 +101,7 @@ export function inheritanceOf(
     const all = [...entries.values()].map(one => ({ ...one, probe: encode(JobShape, one.probe) }))
     try {
       stored.save(all as unknown as Json)
+      remembered.save(withoutEntry())
       failing = false
     } catch (error) {
       if (!failing) log('resource', `cannot update ${file}: ${(error as Error).message}`, 'warning')
@@ -134,8 +149,14 @@ export function inheritanceOf(
     note,
     activeSinceBoot: () =>
       [...entries.values()]
-        .filter(one => !boot || !one.boot || one.boot === boot)
-        .map(({ probe: { name, number } }) => rec({ name, number })),
+        .filter(isSinceBoot)
+        .map(({ probe: { name, number } }) => rec({ name, number }) as Instance)
+        .concat(remembered.loaded),
+    remember: records => {
+      if (records === roles) return
+      roles = records
+      if (!cancel && remembered.differsFrom(withoutEntry())) saveSoon()
+    },
     forget: instance => {
       if (entries.delete(instanceOf(instance))) saveSoon()
     },

@@ -134,6 +134,8 @@ export function createResources(options: ResourcesOptions): Resources {
       if (!released) onRelease()
       released = true
     },
+    // The controller emits `RosterChanged` under this name after each event.
+    RosterIs: () => record.remember(controller().roles.get(node.self)),
     ReadClock: () => sendSignal(rec({ kind: 'ClockRead', reading: localTime(clock) })),
     Obey: signal => {
       const { order, from } = signal as Obey

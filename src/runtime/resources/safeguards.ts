@@ -1,5 +1,11 @@
 import { match } from 'ts-pattern'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
+import {
+  holdersOfTicket,
+  type RolesDropped,
+  unprovenHolders,
+  unprovenRoles,
+} from '../../../gen/cluster/gate/unproven.ts'
 import type { ActivationRefused, Refusal, TicketHeldBack } from '../../../gen/cluster/gate.ts'
 import type { Cluster, PlansDiffer } from '../../../gen/cluster/messages.ts'
 import type { Job } from '../../../gen/cluster/outcomes.ts'
@@ -28,11 +34,12 @@ export function safeguards(
       refusals++
       log('gate', `the gate ${refusalText(cluster(), signal as ActivationRefused, protocol())}`, 'error')
     },
-    TicketHeldBack: signal => {
-      const { ticket, resource, nodes } = signal as TicketHeldBack
-      const names = nodes.items.map(id => nameIn(cluster(), id))
-      const finding = `the gate holds back the ticket ${ticket}: ${resource} may still be active on ${abridgedList(names)}`
-      log('gate', printable(finding + adviceText(resource, names, 'stopped')), 'error')
+    TicketHeldBack: signal => log('gate', `the gate ${heldBackText(cluster(), signal as TicketHeldBack)}`, 'error'),
+    RolesDropped: signal => {
+      const { resource, nodes } = signal as RolesDropped
+      const names = abridgedList(nodes.items.map(id => nameIn(cluster(), id)))
+      const finding = `a member runs an earlier release, so the gate no longer counts ${resource} on ${names}`
+      log('gate', printable(`${finding}. It may still be active there, and now run twice: stop it by hand`), 'error')
     },
     PlansDiffer: signal => {
       mismatches++
@@ -54,12 +61,50 @@ export function safeguards(
 }
 
 /** The same findings for the status, as long as they concern the current transition. */
-export function safeguardNotes({ refusals, dissenter, ringProtocol, replica: { cluster } }: ControllerState): string[] {
+export function safeguardNotes(controller: ControllerState): string[] {
+  const { refusals, dissenter, ringProtocol } = controller
+  const { cluster } = controller.replica
   return [
     ...refusals.items.slice(0, maxNotes).map(one => `The gate ${refusalText(cluster, one, ringProtocol)}`),
     ...(refusals.size > maxNotes ? [`The gate has refused ${refusals.size - maxNotes} more actions`] : []),
+    ...heldBackNotes(controller).slice(0, maxNotes),
     ...(dissenter === null ? [] : [mismatchText(cluster, dissenter)]),
   ]
+}
+
+function heldBackNotes({ vacant, roles, ringProtocol, replica: { cluster } }: ControllerState): string[] {
+  if (ringProtocol < rolesProtocol) return []
+  return [...vacant]
+    .filter(([, done]) => !done)
+    .flatMap(([ticket]) =>
+      [...holdersOfTicket(cluster, unprovenRoles(cluster, roles), ticket)].map(
+        ([resource, nodes]) => `The gate ${heldBackText(cluster, { ticket, resource, nodes })}`,
+      ),
+    )
+}
+
+function heldBackText(
+  cluster: Cluster,
+  { ticket, resource, nodes }: Pick<TicketHeldBack, 'ticket' | 'resource' | 'nodes'>,
+): string {
+  const names = nodes.items.map(id => nameIn(cluster, id))
+  const finding = `holds back the ticket ${ticket}: ${resource} may still be active on ${abridgedList(names)}`
+  return printable(finding + adviceText(resource, names, 'stopped'))
+}
+
+/** Warns of the resources that `next` deletes while they have a role that the cluster may never lower. */
+export function deletionWarnings(controller: ControllerState | undefined, next: Cluster): string[] {
+  if (!controller || controller.ringProtocol < rolesProtocol) return []
+  const { cluster } = controller.replica
+  const deleted = new Set(cluster.cib.resources.items.map(one => one.name))
+  for (const { name } of next.cib.resources) deleted.delete(name)
+  if (deleted.size === 0) return []
+  return [...unprovenHolders(cluster, controller.roles)]
+    .filter(([name]) => deleted.has(name))
+    .map(([name, nodes]) => {
+      const names = abridgedList(nodes.items.map(id => nameIn(cluster, id)))
+      return printable(`${name} may still be active on ${names}, and its deletion may not stop it there`)
+    })
 }
 
 function refusalText(

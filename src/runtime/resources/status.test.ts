@@ -36,6 +36,7 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
     fenced: setOf([]),
     refusals: new List([]),
     dissenter: null,
+    vacant: new Map(),
     ...state,
   }
   const found = resourcesStatus(node, [{}, controller as unknown as ControllerState, scheduler] as unknown as NodeState)

@@ -15,20 +15,33 @@ const refusal = /refused start of address on a2: .* on a1\. .*muster resource co
 const older = { upgrades: new Map([['a2', Number.POSITIVE_INFINITY]]), olderProtocol: 9 }
 
 /** `address` runs on a1, whose probes exit as if a program were missing. The `requests` are sent to a2 after 20 s. */
-async function play(faults, { constraint = '', meta = '', requests = [], ...more } = {}) {
+async function play(
+  faults,
+  {
+    constraint = '',
+    meta = '',
+    op = '',
+    edit = xml => xml,
+    standing = [missing],
+    requests = [],
+    act = _ => {},
+    ...more
+  } = {},
+) {
   const [site] = pair().sites
-  const cib = site.cib
-    .replace('<operations>', `${meta}$&`)
+  const cib = edit(site.cib)
+    .replace('<operations>', `${meta}$&${op}`)
     .replace('<constraints>', `$&<rsc_location id="a" rsc="address" node="a1" score="9"/>${constraint}`)
   const setup = { ...pair(), sites: [{ ...site, cib }], troubled: 'address', ...more }
   const [lines, answers] = [[], []]
   const observe = world =>
     world.clock.at(20_000, async () => {
+      act(world)
       for (const body of requests)
         answers.push(await request(world, world.machines[1], 'node', body).catch(error => error.message))
     })
   const trial = { ...drawTrial({ spec, setup }, 1), observe }
-  const { violation } = await runSchedule(trial, [missing, ...faults], line => lines.push(line))
+  const { violation } = await runSchedule(trial, [...standing, ...faults], line => lines.push(line))
   return { violation, answers, log: lines.join('\n').split('end of agent-missing')[0] }
 }
 
@@ -38,6 +51,15 @@ test.each([
   ['the shutdown and return of the holder', [refresh, restart('a1')]],
   ['a restart of all daemons', [maintenance, restart('a1', 'a2')]],
   ['the loss of the state folder', [maintenance, restart('a1'), { ...restart('a1'), at: 20_000, kind: 'state-lost' }]],
+  [
+    'the loss of the state folder and a later restart of all daemons',
+    [
+      refresh,
+      restart('a1'),
+      { ...restart('a1'), at: 20_000, kind: 'state-lost' },
+      { ...restart('a1', 'a2'), at: 45_000 },
+    ],
+  ],
 ])('the role outlasts %s', async (_, faults) => {
   const { violation, log } = await play(faults)
   expect(violation).toBeUndefined()
@@ -89,11 +111,15 @@ test('a ring of protocol 9 decides as its older member does, and takes no confir
 
 test('a site does not report a ticket as vacated while a role is remembered', async () => {
   const revoke = { do: 'resources-ticket', ticket: 'shop', granted: false }
-  const { answers, log } = await play([{ at: 6000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }, refresh], {
-    constraint: '<rsc_ticket id="t" rsc="address" ticket="shop"/>',
-    requests: [revoke, { do: 'resources-wait' }, revoke, confirm, revoke],
-  })
-  expect([answers[2].stopped, answers[4].stopped]).toEqual([false, true])
+  const { answers, log } = await play(
+    [{ at: 6000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }, refresh, restart('a1')],
+    {
+      constraint: '<rsc_ticket id="t" rsc="address" ticket="shop"/>',
+      requests: [revoke, { do: 'resources-wait' }, revoke, { do: 'resources' }, confirm, revoke],
+    },
+  )
+  expect([answers[2].stopped, answers[5].stopped]).toEqual([false, true])
+  expect(JSON.stringify(answers[3])).toMatch(/holds back the ticket shop: .*confirm address a1 stopped/)
   expect(log).toContain('the gate holds back the ticket shop: address may still be active on a1')
 })
 
@@ -106,4 +132,59 @@ test('the gate still refuses if the holder loses power after its shutdown', asyn
   ])
   expect(violation).toBeUndefined()
   expect(log.split('a1: [is off]')[1].split('a1: [boots]')[0]).toMatch(refusal)
+})
+
+test('a shutdown records a remembered role as left active', async () => {
+  const grant = { at: 6000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }
+  const constraint = '<rsc_ticket id="t" rsc="address" ticket="shop"/>'
+  const { log } = await play([grant, refresh, restart('a1')], { constraint })
+  expect(log).toMatch(/a1: resources of ticket "shop" stay active/)
+})
+
+test('a ring that falls back to protocol 9 names the roles that it drops', async () => {
+  const upgrades = new Map()
+  const act = () => upgrades.set('a2', Number.POSITIVE_INFINITY)
+  const { log } = await play([refresh, restart('a2')], { ...older, upgrades, act })
+  expect(log.match(/no longer counts .*? on a\d/g)).toEqual(['no longer counts address on a1'])
+})
+
+const address = /<primitive id="address".*<\/primitive>/
+const plain = xml => xml
+const unique = xml =>
+  xml.replace(
+    address,
+    '<clone id="c"><meta_attributes id="u"><nvpair id="v" name="globally-unique" value="true"/><nvpair id="w" name="clone-max" value="1"/></meta_attributes>$&</clone>',
+  )
+const configure = edit => ({ do: 'resources-configure', cib: edit(pair().sites[0].cib) })
+
+test('a remembered primitive still counts as part of a globally unique clone', async () => {
+  const resource = 'address:0'
+  const requests = [configure(unique), { do: 'resources-wait' }, { ...confirm, resource }]
+  const { log } = await play([{ ...missing, subject: resource }, refresh], { requests })
+  const [before, after] = log.split('a2: an operator')
+  expect(before).not.toMatch(/a2: \[address\S* is active/)
+  expect(before).toContain(`muster resource confirm ${resource} a1 stopped`)
+  expect(after).toMatch(/a2: \[address\S* is active/)
+})
+
+test('the deletion of a remembered resource warns', async () => {
+  const requests = [configure(xml => xml.replace(address, ''))]
+  expect(JSON.stringify((await play([refresh], { requests })).answers)).toContain('address may still be active on a1')
+  expect(JSON.stringify((await play([], { requests })).answers)).not.toContain('may still be active')
+})
+
+test.each([
+  ['gains', plain, unique],
+  ['loses', unique, plain],
+])('a healthy instance that %s its number can still move', async (_, edit, change) => {
+  const { log } = await play([{ ...restart('a1'), at: 40_000 }], { edit, requests: [configure(change)], standing: [] })
+  expect(log).not.toContain('has refused')
+  expect(log).toMatch(/a2: \[address\S* is active/)
+})
+
+test('a failing probe with on-fail=ignore is not repeated without end', async () => {
+  const op = '<op id="q" name="monitor" interval="0" on-fail="ignore"/>'
+  const { violation, log } = await play([refresh], { op, standing: [{ ...missing, kind: 'agent-fails', ms: 20_000 }] })
+  expect(violation).toBeUndefined()
+  expect(log.match(/a1: monitor of address failed/g).length).toBeLessThan(10)
 })

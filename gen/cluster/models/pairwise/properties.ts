@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: 'b8e13a171f61aeb7f5fc163bf348269fc440945df58d7e216bdf303ce34744c4',
+  hash: '306a1fa42d700db9159657955df4f2619cf017a44be8da5ea9d2ea9fc6bd0127',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -15,6 +15,7 @@ import { withNodesOf } from '../node-names.ts'
 import { type Pause, whyTooCostly } from '../plan-cost.ts'
 import { listedSatellites, namedSatellites, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
+import { deletionWarnings } from '../safeguards.ts'
 import { lostBanWarnings } from './changes.ts'
 import { epochOf, exported, storable } from './export.ts'
 import { reloadsBetween } from './reloads.ts'
@@ -110,7 +111,8 @@ export function createEditor(
           '\n',
         ),
       }
-    const warnings = [...made.warnings, ...missing, ...(whole ? lostBanWarnings(root, result) : [])]
+    const abandoned = deletionWarnings(machineState(node, state(), 'Controller'), made.cluster)
+    const warnings = [...made.warnings, ...missing, ...abandoned, ...(whole ? lostBanWarnings(root, result) : [])]
     const delta = clusterDelta(ClusterShape, before.cluster, made.cluster)
     const undo = sourceDelta(made.cluster.source, before.cluster.source)
     const bytes = expandedSize(delta) + undo.length + bytesPerEntry * (made.changed.size + 1) + maxSummaryLength
