@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 test('a file that spans an upgrade is checked before and after it', async () => {
   const before = gunzipSync(readFileSync('traces/2026-12-26-dc21f0e0/ticket-changes-sites.accepted.jsonl.gz'))
   const after = readFileSync('traces/ticket-changes-sites.accepted.jsonl', 'utf8')
-    .replaceAll('"incarnation":0', '"incarnation":1')
+    .replaceAll('"incarnation":0,"stack"', '"incarnation":1,"stack"')
     .replace(/"time":([\d.]+)/g, (_, time) => `"time":${Number(time) + 20_000}`)
   const file = path.join(folder, 'upgraded.jsonl')
   writeFileSync(file, before + after)

@@ -14,7 +14,7 @@ import { activeRecordFile } from '../../../src/runtime/resources/active-record.t
 import { epochOf, exportedAt } from '../../../src/runtime/resources/cib/export.ts'
 import { machineState } from '../../../src/runtime/resources/machines.ts'
 import { withCurrentCib } from '../../../src/runtime/resources/migration.ts'
-import { memberMachines, ticketNode } from '../../../src/runtime/tickets/configure.ts'
+import { memberMachines } from '../../../src/runtime/tickets/configure.ts'
 import { startMember } from '../../../src/runtime/tickets/member.ts'
 import { generatedMachines, linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
 import { controllerStack, corosyncStack, remoteStack, satelliteStack } from '../../../src/spec-loader/stacks.ts'
@@ -250,23 +250,18 @@ async function startedMember(cluster: string, position: number): Promise<string>
   const addresses = new Map(conf.members.map(one => [one.id as number, one.ip as string]))
   const machines = await generatedMachines(memberMachines)
   const mode = { keeps: 'Registry', reports: false, watches: false, floating: false } as const
-  const nodes = conf.tickets.map((ticket): [string, Node] => {
-    const made = ticketNode(name => machines.get(name) as AnyMachine, conf, ticket, self, mode)
-    assert('node' in made)
-    return [ticket.name, made.node]
-  })
   const member = await startMember({
     self,
-    addresses,
+    conf,
+    mode,
     folder,
     port: await reservePort([...addresses.values()], 23_415),
-    nodes: new Map(nodes),
-    members: new Set(addresses.keys()),
-    fractions: conf.fractions,
-    maxtimeskew: conf.maxtimeskew,
+    machineOf: name => machines.get(name) as AnyMachine,
+    reread: async () => ({ conf }),
+    drawIncarnation: () => 1,
     registry: true,
     isSite: conf.members[position - 1]?.role === 'site',
-    patience: 0,
+    patience: () => 0,
     seed: 1,
     log: () => {},
   })

@@ -36,7 +36,7 @@ const file = 'spec/cluster/models/scripted.mu'
 
 /**
  * A ticket member's request, and what the node's control socket makes of it.
- * (spec/cluster/models/scripted.mu:84)
+ * (spec/cluster/models/scripted.mu:87)
  */
 export type TicketWritten = Rec & {
   readonly kind: 'TicketWritten'
@@ -45,7 +45,7 @@ export type TicketWritten = Rec & {
   readonly validFor: number | null
 }
 
-/** spec/cluster/models/scripted.mu:85 */
+/** spec/cluster/models/scripted.mu:88 */
 export type TicketOrdered = Rec & {
   readonly kind: 'TicketOrdered'
   readonly order: Order
@@ -204,7 +204,7 @@ function reactOfTicketSocket(name: string): Reaction<TicketSocketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/scripted.mu:88 */
+/** spec/cluster/models/scripted.mu:91 */
 function onTicketWritten(x: TicketSocketWork, { granted, standby, validFor }: TicketWritten): void {
   const order = ticketOrder('shop', granted, standby, validFor)
   x.emit(TicketOrdered$({ kind: 'TicketOrdered', order, stopped: answersStopped(order, true) }))
@@ -225,7 +225,7 @@ const rulesOfTicketSocket: Rules<TicketSocketConfig, TicketSocketState> = {
   draft: (before, write) => produce<TicketSocketState, Open<TicketSocketState>>(before, write),
 }
 
-/** spec/cluster/models/scripted.mu:87 */
+/** spec/cluster/models/scripted.mu:90 */
 export const TicketSocket: Machine<TicketSocketConfig, TicketSocketState, {
   hears: TicketWritten,
   emits: TicketOrdered,

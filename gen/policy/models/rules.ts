@@ -28,6 +28,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import { type Fact, FactShape, type Setting } from '../../policy/models/facts.ts'
 import { type PlannedAction, PlannedActionShape } from '../../policy/models/plans.ts'
 import { clusterNodes } from '../../policy/models/status.ts'
+import { taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Task, promoted, unknown_ } from '../../policy/state.ts'
 
@@ -395,9 +396,9 @@ export function keepsOrder(e: Execution, fact: Fact): boolean {
     const { first: one, next } = fact
     return leaves(e, one).items.every(f => leaves(e, next).items.every(n => isOrdered(e, f, 0, n)))
   }
-  if (fact.kind === 'BeforeAs') {
-    const { first: one2, firstTask: taskPromote, next: next2, nextTask: taskStart, strength, symmetrical } = fact
-    if (strength === 'Mandatory' && symmetrical) {
+  if (fact.kind === 'BeforeAs' && fact.strength === 'Mandatory' && fact.symmetrical === true) {
+    const { first: one2, firstTask: a, next: next2, nextTask: b } = fact
+    if (a === taskPromote && b === taskStart) {
       return leaves(e, one2).items.every(f2 => leaves(e, next2).items.every(n2 => isOrdered(e, f2, promoted, n2)))
     }
   }
@@ -436,11 +437,17 @@ export function keepsFencing(e: Execution, fact: Fact): boolean {
           waitsFor(e, activations(e), setOf<PlannedAction>([OnNode$({ kind: 'OnNode', task: 'Fence', node })]))
       }
       if (fact.kind === 'Exited') {
-        const { node: node2, task: taskStop } = fact
-        return keepsFencing(e, NodeLost$({ kind: 'NodeLost', node: node2 }))
+        const { node: node2, task } = fact
+        if (task === taskStop) {
+          return keepsFencing(e, NodeLost$({ kind: 'NodeLost', node: node2 }))
+        }
       }
-      if (fact.kind === 'WithoutQuorum') return size(activations(e)) === 0 && size(e.final) === 0
-      return true
+      if (fact.kind === 'WithoutQuorum') {
+        return size(activations(e)) === 0 && size(e.final) === 0
+      }
+      {
+        return true
+      }
     },
     '146:1',
   )
@@ -453,14 +460,18 @@ export function justifiesFencing(e: Execution, fact: Fact, node: string): boolea
     return n === node
   }
   if (fact.kind === 'Exited') {
-    const { node: n2, task: taskStop } = fact
-    return n2 === node
+    const { node: n2, task } = fact
+    if (task === taskStop) {
+      return n2 === node
+    }
   }
   if (fact.kind === 'NeedsTicket' && fact.loss === 'fence') {
     const { name: name2, role } = fact
     return isRevoked(e) && leaves(e, name2).items.some(r => has(nodesOf(e.initial, r, role), node))
   }
-  return false
+  {
+    return false
+  }
 }
 
 /** spec/policy/models/rules.mu:160 */

@@ -246,7 +246,7 @@ export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   kind: 'machine',
   name: 'CibChooser',
   module: 'policy/models/small-cibs',
-  hash: '1317787efb355dbc264b56542342dd2ab48ff49c7749d7bde401bd703b643d11',
+  hash: '4d8786a6ae7f93565ec1241b929208a3e06d446f6c08a61512e891d7faa8ce72',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -54,6 +54,9 @@ model ScriptedFencer {
 stack LoneFenceScheduler = Loopback, FenceScheduler
 model ScriptedFenceScheduler {
   nodes 1 of LoneFenceScheduler
+  world {
+    links datagram
+  }
 }
 
 stack LoneWatchdog = Loopback, Watchdog, WatchdogWitness

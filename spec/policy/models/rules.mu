@@ -127,7 +127,7 @@ fn keepsColocation(e: Execution, fact: Fact): bool = match fact {
 
 fn keepsOrder(e: Execution, fact: Fact): bool = match fact {
   Before(one, next) => forall f in leaves(e, one), n in leaves(e, next): isOrdered(e, f, 0, n)
-  BeforeAs(one, taskPromote, next, taskStart, strength, symmetrical) where strength == Mandatory and symmetrical =>
+  BeforeAs(one, a, next, b, Mandatory, true) where a == taskPromote and b == taskStart =>
     forall f in leaves(e, one), n in leaves(e, next): isOrdered(e, f, promoted, n)
   GroupOf(_, members) => forall i in drop(indices(members), 1): isOrdered(e, members[i - 1], 0, members[i])
   _ => true
@@ -145,14 +145,14 @@ fn isOrdered(e: Execution, one: text, role: int, next: text): bool =
 /// A node that is lost, or on which a stop has failed, is fenced before any start or promotion. Without quorum there is neither.
 fn keepsFencing(e: Execution, fact: Fact): bool = match fact {
   NodeLost(node) => node in fencedNodes(e) and waitsFor(e, activations(e), { OnNode(Fence, node) })
-  Exited(_, node, taskStop, _, _) => keepsFencing(e, NodeLost(node))
+  Exited(_, node, task, _, _) where task == taskStop => keepsFencing(e, NodeLost(node))
   WithoutQuorum => activations(e) == {} and e.final == {}
   _ => true
 }
 
 fn justifiesFencing(e: Execution, fact: Fact, node: text): bool = match fact {
   NodeLost(n) => n == node
-  Exited(_, n, taskStop, _, _) => n == node
+  Exited(_, n, task, _, _) where task == taskStop => n == node
   NeedsTicket(name, role, "fence") => isRevoked(e) and exists r in leaves(e, name): node in nodesOf(e.initial, r, role)
   _ => false
 }

@@ -56,7 +56,6 @@ stack BareMember = BareLease, RegistryMembers, MemberHost
 
 model MemberRules {
   nodes old: 3 of BareMember { MemberHost { first: three } }
-  nodes new: 2 of BareMember { MemberHost { first: five } }
   world {
     links stream, one order
     operator SeekLease at { 1, 2 } <= 3
@@ -72,9 +71,14 @@ model MemberRules {
     forall a, b in nodes: a.agreement.version == b.agreement.version implies a.agreement.members == b.agreement.members
 }
 
+model WithNewcomers of MemberRules {
+  nodes old: 3
+  nodes new: 2 of BareMember { MemberHost { first: five } }
+}
+
 /// A site and an arbitrator are added, and the files are edited in any order. Site 2 may have missed the lease, and
 /// the network splits at any time.
-model MembersAdded of MemberRules {
+model MembersAdded of WithNewcomers {
   world {
     operator EditFile(members in { five }) at old
     schedule {
@@ -88,7 +92,7 @@ model MembersAdded of MemberRules {
 }
 
 /// A site and an arbitrator are retired, and do not hear of it.
-model MembersRetired of MemberRules {
+model MembersRetired of WithNewcomers {
   nodes old { MemberHost { first: five } }
   world {
     operator EditFile(members in { newcomers }) at any node
@@ -103,7 +107,6 @@ model MembersRetired of MemberRules {
 
 /// Each site is retired at the other, while the operator changes the arbitrator's file from one to the other. Messages race.
 model MembersDisputed of MemberRules {
-  nodes old: 3 of BareMember { MemberHost { first: three } }
   world {
     links stream
     timers early <= 0
@@ -124,7 +127,6 @@ model MembersDisputed of MemberRules {
 
 /// A site asks for a lease while it is being retired. Messages race.
 model MembersLeaseRaces of MemberRules {
-  nodes old: 3 of BareMember { MemberHost { first: three } }
   world {
     links stream
     timers early <= 0
@@ -141,7 +143,7 @@ model MembersLeaseRaces of MemberRules {
 }
 
 /// Members are forced into a new list although the others still run.
-model MembersForcedWrongly of MemberRules {
+model MembersForcedWrongly of WithNewcomers {
   world {
     schedule {
       split { 1, 3 }, { 2, 4, 5 }
@@ -155,7 +157,7 @@ model MembersForcedWrongly of MemberRules {
 }
 
 /// Every member of a file is new or has lost its state, and none lists a member that knows the registry.
-model MembersFoundedTwice of MemberRules {
+model MembersFoundedTwice of WithNewcomers {
   nodes old { MemberHost { wipes: true } }
   nodes new { MemberHost { first: newcomers } }
   world {

@@ -1,6 +1,6 @@
 /// Late messages and lost state folders, with real members. Each `forge` delivers a message that its sender could have sent earlier.
 
-use ticket/messages: Heartbeat, Update, VoteFor, Revoke, Ack, GrantTicket, ReleaseTicket
+use ticket/messages: Update, VoteFor, Revoke, Ack, GrantTicket, ReleaseTicket
 use ticket/members/lists: Statement, MemberSettings, Agreement
 use ticket/members/messages: MemberStatement, Challenge
 use ticket/models/member-host: three, listOf

@@ -8,6 +8,7 @@ import {
   kinds,
   lifeCycleKinds,
   markKinds,
+  memberKinds,
   registryKinds,
   replicationKinds,
   ringKinds,
@@ -77,6 +78,7 @@ test('seeds draw every size of cluster and every kind of fault', () => {
     new Set([
       ...kinds,
       ...markKinds,
+      ...memberKinds,
       ...ringKinds,
       ...registryKinds,
       ...replicationKinds,
