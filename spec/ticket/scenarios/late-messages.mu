@@ -82,9 +82,9 @@ scenario "a wiped site does not count the answers to its earlier process" on Thr
   run GrantTicket(immediate: false) at 1
   forge VoteFor(leader: Some(1), term: 0) from 2 to 1
   expect 1.Ticket.phase == Leader
-  forge Ack(OfHeartbeat, leader: Some(1), term: 0, round: 1_001, blank: false) from 2 to 1
-  forge Ack(OfHeartbeat, leader: Some(1), term: 0, round: 1, blank: false) from 2 to 1
-  expect not 1.granted
+  forge Ack(OfHeartbeat, leader: Some(1), term: 0, round: 1_002, blank: false) from 2 to 1
+  forge Ack(OfHeartbeat, leader: Some(1), term: 0, round: 2, blank: false) from 2 to 1
+  expect not 1.confirmed
 }
 
 scenario "a member that is wiped during a rival's first heartbeat is not counted by both sites" on LateStorm with {

@@ -8,7 +8,6 @@ export function ticketNotes(cib: Cib, resources: readonly ResourceStatus[]): str
   const unguarded = resources.filter(one => one.unmanaged || one.blocked)
   if (unguarded.length === 0) return []
   const notes = dependencies(cib).items.flatMap(constraint => {
-    if (constraint.ticket.startsWith('not.')) return []
     const names = dependents(cib, constraint)
     const holders = (one: ResourceStatus): readonly string[] =>
       constraint.role === promoted ? (one.promoted ?? []) : one.on
