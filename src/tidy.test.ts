@@ -99,7 +99,7 @@ const mayImport: Record<string, readonly string[]> = {
 const recursive = [
   /^src\/emit\/(collections|expr|operators|views)\.ts/,
   /^src\/emit\/tla\/(collections|expr|functions|loops|operators|routines|stmt)\.ts/,
-  /^src\/lang\/elaborate\/(builtins|expr|operators|patterns|references)\.ts/,
+  /^src\/lang\/elaborate\/(attempt|builtins|expr|operators|patterns|references)\.ts/,
   /^src\/lang\/interpret\/(expressions|statements)\.ts/,
 ]
 

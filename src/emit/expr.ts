@@ -48,6 +48,7 @@ function emitUncounted(expr: TExpr, body: Body): Code {
     case 'call':
       return emitCall(expr.fn, expr.args, body)
     case 'extern':
+      if (expr.onError !== undefined) return emitAttempt(expr, body)
       return calling(file.use('external'), quoted(expr.name), ...expr.args.map(part => emitExpr(part, body).doc))
     case 'builtin':
       return emitBuiltin(expr, body)
@@ -229,4 +230,11 @@ const closures: ReadonlySet<TExpr['kind']> = new Set(['quantified', 'setOf', 'li
 function inClosure(expr: TExpr, slot: string): boolean {
   const uses = (part: TExpr) => [...parts(part)].some(one => one.kind === 'local' && one.slot === slot)
   return [...parts(expr)].some(part => closures.has(part.kind) && uses(part))
+}
+
+function emitAttempt({ args, onError }: TExpr & { kind: 'extern' }, body: Body): Code {
+  const value = args[0] as TExpr
+  const name = `${body.file.use('$attempt')}${body.file.context.types ? `<${typeText(body.file, value.type)}>` : ''}`
+  const variant = onError ? [`{ variant: ${quoted(onError.variant)}, field: ${quoted(onError.field)} }`] : []
+  return calling(name, ['() => ', emitExpr(value, body).doc], ...variant)
 }

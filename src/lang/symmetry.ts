@@ -117,6 +117,13 @@ export class SymmetryAnalysis {
     for (const one of exprs) if (one) this.#expr(one)
   }
 
+  #extern(expr: TExpr & { kind: 'extern' }): void {
+    // The order of evaluation decides which error comes first, and whether one comes at all.
+    if (expr.onError !== undefined) this.#report(expr.span, 'uses `attempt`')
+    else if ([expr, ...expr.args].some(one => containsNodeIds(one.type)))
+      this.#report(expr.span, 'calls an extern function')
+  }
+
   #inspect(expr: TExpr): void {
     const { span } = expr
     switch (expr.kind) {
@@ -138,7 +145,7 @@ export class SymmetryAnalysis {
         this.#all(partsOf(expr))
         return
       case 'extern':
-        if ([expr, ...expr.args].some(one => containsNodeIds(one.type))) this.#report(span, 'calls an extern function')
+        this.#extern(expr)
         return
       case 'if': {
         const truth = this.#constants.truthOf(expr.condition)

@@ -1,3 +1,4 @@
+import type { ErrorVariant } from '../core/attempt.ts'
 import type { Span } from '../core/diagnostic.ts'
 import type { Site } from '../core/machine.ts'
 import type { EnumShape, RecordShape, Shape } from '../core/shape.ts'
@@ -37,8 +38,13 @@ export type TExpr =
   | (ExprBase & { readonly kind: 'self' | 'phase' })
   | (ExprBase & { readonly kind: 'const'; readonly module: string; readonly name: string })
   | (ExprBase & { readonly kind: 'call'; readonly fn: TFn; readonly args: readonly TExpr[] })
-  /** The body of an `extern` function, by `module.name`. */
-  | (ExprBase & { readonly kind: 'extern'; readonly name: string; readonly args: readonly TExpr[] })
+  /** The body of an `extern` function, by `module.name`. With `onError`, it is an `attempt`, whose result no analysis can predict either. */
+  | (ExprBase & {
+      readonly kind: 'extern'
+      readonly name: string
+      readonly args: readonly TExpr[]
+      readonly onError?: ErrorVariant | null
+    })
   | (ExprBase & { readonly kind: 'builtin'; readonly op: Builtin; readonly args: readonly TExpr[] })
   /** `armed(t)`, `left(t)`. */
   | (ExprBase & { readonly kind: 'armed' | 'left'; readonly timer: RecordShape; readonly args: readonly TExpr[] })

@@ -127,7 +127,7 @@ machine Torture {
     if no a, b in config.peers: a != b and a == self { last := Some(self) } else { last := None }
   }
   on Tick(n) in Done {
-    let deeper = deepest(n)
+    let deeper = deepest(n) + (attempt(6 div n) ?? 1)
     term := deeper
     become Idle
   }

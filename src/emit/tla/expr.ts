@@ -54,6 +54,7 @@ export function expr(of: TExpr, scope: Scope): Code {
     case 'call':
       return functionCall(of.fn, of.args.map(sub), scope)
     case 'extern':
+      if (of.onError !== undefined) throw new Unsupported('`attempt`')
       scope.module.callsExtern = true
       return atom(`Assert(FALSE, "extern fn ${of.name} has no body in TLA+")`)
     case 'builtin':

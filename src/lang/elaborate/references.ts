@@ -2,6 +2,7 @@ import type { EnumShape, RecordShape } from '../../core/shape.ts'
 import { foreignFunction, foreignValue } from '../hints/names.ts'
 import type { Arg, Expr, Ident } from '../tree.ts'
 import type { Slot, TExpr, TMachine, TTimer, Type } from '../typed.ts'
+import { attemptExpr } from './attempt.ts'
 import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { didYouMean, failed, nameHint, report, type Scope } from './context.ts'
 import { effectMonitors, effectsExpr } from './effects.ts'
@@ -234,6 +235,7 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
     return { kind: 'connected', a, b, type: bool, span }
   }
   if (name.text === 'inFlight' && !scope.machine?.routines.has(name.text)) return inFlightExpr(scope, expr)
+  if (name.text === 'attempt' && !scope.machine?.routines.has(name.text)) return attemptExpr(scope, expr)
   if (scope.expecting && effectMonitors.has(name.text)) return effectsExpr(scope, expr)
   if (name.text === 'oneOf' && !scope.machine?.routines.has(name.text)) {
     report(scope, 'MU059', span, '`oneOf` cannot be a part of an expression', foreignFunction(name.text))

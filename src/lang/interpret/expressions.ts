@@ -43,6 +43,9 @@ export function compile(expr: TExpr, scope: Scope): Compiled {
       return compileCall(expr.fn, expr.args.map(sub), scope)
     case 'extern': {
       const args = expr.args.map(sub)
+      const [{ onError }, value] = [expr, args[0] as Compiled]
+      if (onError === null) return frame => scope.ops.$attempt(() => value(frame))
+      if (onError) return frame => scope.ops.$attempt(() => value(frame), onError)
       return frame => external<Value>(expr.name, ...args.map(arg => arg(frame)))
     }
     case 'builtin':

@@ -36,7 +36,7 @@ function checked(fn: TFn, where: string, run: Externs[string]): Externs[string] 
 }
 
 function externKey({ body }: TFn): string | undefined {
-  return 'expr' in body && body.expr.kind === 'extern' ? body.expr.name : undefined
+  return 'expr' in body && body.expr.kind === 'extern' && !('onError' in body.expr) ? body.expr.name : undefined
 }
 
 /** The extern functions that a model's machines may call and that have no implementation. */
@@ -45,7 +45,8 @@ export function missingExterns(model: TModel): string[] {
   // Iterating over a set also visits the items that are added meanwhile.
   const parts = new Set<{ kind?: unknown; name?: string }>(model.groups.map(group => group.stack))
   for (const part of parts) {
-    if (part.kind === 'extern' && part.name !== undefined && !isProvided(part.name)) missing.add(part.name)
+    if (part.kind === 'extern' && part.name !== undefined && !('onError' in part) && !isProvided(part.name))
+      missing.add(part.name)
     for (const inner of Object.values(part)) if (typeof inner === 'object' && inner !== null) parts.add(inner)
   }
   return [...missing]
