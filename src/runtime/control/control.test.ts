@@ -24,6 +24,25 @@ test('only its owner can use the socket', async () => {
   expect(statSync(socket).mode & 0o777).toBe(0o600)
 })
 
+test('clients that wait or watch leave connections for single requests', async () => {
+  const socket = fresh()
+  let [waiting, refused] = [0, 0]
+  const agent = { do: 'tool', tool: 'attrd_updater', args: ['--wait'] }
+  const answer: ControlHandlers['answer'] = request =>
+    request.do === 'tool' && request.tool === agent.tool ? { code: 0 } : new Promise(() => waiting++)
+  open.push(await openControl(socket, served(answer)))
+  for (const onlooker of [{ do: 'watch' }, { do: 'resources-wait' }, { ...agent, tool: 'crm_resource' }]) {
+    const total = waiting + refused + 70
+    for (let i = 0; i < 70; i++) ask(socket, onlooker, 60_000).catch(() => refused++)
+    await vi.waitFor(() => expect(waiting + refused).toBe(total), 10_000)
+  }
+  expect(waiting).toBe(64)
+  // `follow` ends when the node closes the connection.
+  const answers: Json[] = []
+  for (let i = 0; i < 70; i++) await follow(socket, agent, line => answers.push(line))
+  expect(answers).toEqual(Array(70).fill({ code: 0 }))
+})
+
 test('pipelined requests leave the event loop its turns, also when their answers are promises', async () => {
   // Each request seems to take a millisecond.
   let now = performance.now()

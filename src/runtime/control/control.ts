@@ -13,8 +13,10 @@ import type { Json } from '../../trace/values.ts'
 import { countRequest } from '../host/heap.ts'
 import { type Client, type ControlHandlers, maxLineBytes, serveClient } from './connection.ts'
 import { Quota } from './quota.ts'
+import { forOneRequest } from './spare-connections.ts'
 
-const maxClients = 64
+/** The limits on regular connections, and on the spare ones beyond them. */
+const [maxClients, maxSpare] = [64, 64]
 /** The kernel's limit for the path of a unix socket. */
 const maxPathBytes = 107
 
@@ -40,14 +42,20 @@ export async function openControl(path: string, served: ControlHandlers): Promis
   }
   const clients = new Map<number, Client>()
   const quota = new Quota(maxLineBytes)
+  const regular = new Set<number>()
   let last = 0
   const server = createServer(socket => {
     countRequest()
     const number = ++last
-    socket.on('close', () => clients.delete(number))
-    clients.set(number, serveClient(socket, number, served, quota))
+    if (regular.size < maxClients) regular.add(number)
+    socket.on('close', () => {
+      clients.delete(number)
+      regular.delete(number)
+    })
+    const handlers = regular.has(number) ? served : forOneRequest(socket, served, () => clients.get(number)?.end())
+    clients.set(number, serveClient(socket, number, handlers, quota))
   })
-  server.maxConnections = maxClients
+  server.maxConnections = maxClients + maxSpare
   await listen(server, path)
   return {
     sendLine: (client, line) => clients.get(client)?.sendLine(line),
