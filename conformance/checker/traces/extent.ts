@@ -23,7 +23,9 @@ export class Extent {
   readonly #gaps: Gap[] = []
   readonly #unobserved = new Set<string>()
   readonly #untraced = new Set<NodeId>()
-  #period: { from: number; until: number } | undefined
+  #from = Infinity
+  /** The time of each node's last event. An earlier event may have a later time, if the clock was set back. */
+  readonly #lastTimes = new Map<NodeId, number>()
 
   constructor(since: number, traffic: Traffic) {
     this.#since = since
@@ -31,13 +33,11 @@ export class Extent {
   }
 
   /** Returns whether this is the first event of the window. The counts of the time before are then dropped. */
-  reach(time: number): boolean {
-    if (this.#period) {
-      this.#period.from = Math.min(this.#period.from, time)
-      this.#period.until = Math.max(this.#period.until, time)
-      return false
-    }
-    this.#period = { from: time, until: time }
+  reach(node: NodeId, time: number): boolean {
+    const isFirst = this.#lastTimes.size === 0
+    this.#from = Math.min(this.#from, time)
+    this.#lastTimes.set(node, time)
+    if (!isFirst) return false
     Object.assign(this.tally, nothing)
     Object.assign(this.#traffic, { messages: 0, lost: 0, duplicated: 0, reordered: 0 })
     return true
@@ -83,7 +83,7 @@ export class Extent {
       lives: this.lives,
       crashes: this.crashes,
       unverified: this.unverified,
-      ...(this.#period && { period: this.#period }),
+      ...(this.#lastTimes.size > 0 && { period: { from: this.#from, until: Math.max(...this.#lastTimes.values()) } }),
       gaps: [...untraced.map(node => ({ node, why: 'it has no trace here' })), ...this.#gaps],
       runtime: { ...this.tally, ...this.#traffic, clockOffset, assumptions: assumptionsOf(model) },
       unobserved: [...this.#unobserved],

@@ -263,7 +263,7 @@ export class Pass {
       return this.#rejected(next, { why: mismatch, path: [] })
     const replayed = lifeOf(stretch, this.#inputs).replay(event)
     if (!replayed.ok) return isInWindow ? this.#rejected(next, replayed) : this.#abandon(stretch, next.at)
-    const isFirst = isInWindow && this.#extent.reach(this.#wallTimeOf(event))
+    const isFirst = isInWindow && this.#extent.reach(event.node, this.#wallTimeOf(event))
     stretch.time = event.time
     const end = stretch.phase === 'pending' ? this.#begin(stretch, replayed) : undefined
     if (end) return end
