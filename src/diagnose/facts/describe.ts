@@ -86,6 +86,9 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   stopped: e => `${e.program === 'muster' ? 'Muster' : 'corosync'} exited on ${e.node}`,
   'clock-behind': e =>
     `pmxcfs on ${e.node} could not update statistics whose last entry is ${duration((Number(e.count) - Number(e.value)) * 1_000)} in the future`,
+  'save-slow': e => `the disk of ${e.node} was slow: a save in ${e.name} took ${e.value ? 'over ' : ''}${e.span}`,
+  'plan-failed': e => `the plan failed on ${e.name ?? e.node}${optional(' (', e.reason, ')')}`,
+  'plan-succeeded': e => `a plan succeeded again on ${e.node}`,
   'clock-stepped': e => `the clock of ${e.node} was stepped by ${e.value} s`,
   unsynchronised: e =>
     e.reason

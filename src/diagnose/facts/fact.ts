@@ -54,7 +54,7 @@ type NodeKind =
   | ('locks-blocked' | 'locks-merged' | 'split-brain' | 'peer-disconnected' | 'peer-connected' | 'replica-unusable')
   | ('error' | 'warning' | 'remark' | 'reported' | 'setting' | 'reloaded' | 'reload-failed')
   | ('corosync-regained' | 'split-brain-resolved' | 'replica-quorate' | 'node-removed' | 'peer-handshake')
-  | ('locks-fenced' | 'restarted')
+  | ('locks-fenced' | 'restarted' | 'plan-failed' | 'plan-succeeded')
 type ResourceKind =
   | ('operation-failed' | 'operation-timeout' | 'failure-on-record' | 'operation-done' | 'agent-error' | 'agent-output')
   | ('banned' | 'active-twice' | 'planned' | 'attribute' | 'configured' | 'input-saved' | 'failure-noted' | 'barred')
@@ -76,7 +76,7 @@ type ArbitrationKind =
 type HostKind =
   | ('load' | 'card-down' | 'card-up' | 'out-of-memory' | 'lockup' | 'panic' | 'storage-error' | 'task-hung')
   | ('boot' | 'host-shutdown' | 'zeros' | 'clock-behind' | 'clock-stepped' | 'storage-restored' | 'administered')
-  | 'backup'
+  | ('backup' | 'save-slow')
 
 /**
  * These describe the input rather than the cluster, and are in no timeline. `dropped` stands for older facts of the kind `name`.

@@ -17,7 +17,7 @@ const kinds = {
   move: /^(?:plan|blocked)$/,
   ticket: /^ticket/,
   'quorum-device': /^(?:qnetd|qnetd-client|device-wait)$/,
-  host: /^(?:reboot|shutdown|watchdog|sbd-disk|servant|stall|card|memory|kernel|storage|clock|load)$/,
+  host: /^(?:reboot|shutdown|watchdog|sbd-disk|servant|stall|card|memory|kernel|storage|slow-disk|clock|clock-step|load)$/,
   settings: /^(?:timeouts|no-fencing|reload|switched-off)$/,
 }
 
@@ -27,7 +27,7 @@ export function kindOf(aspect: Aspect): AnswerKind {
 
 export function severityOf(aspect: Aspect): Severity {
   if (/^(?:plan|shutdown|switched-off)$/.test(aspect)) return 'change'
-  if (/^(?:error|restart|unsynchronised|alone|record|clock|warning)$/.test(aspect)) return 'possible'
+  if (/^(?:error|restart|unsynchronised|alone|record|clock|clock-step|warning)$/.test(aspect)) return 'possible'
   return /^(?:device-wait|load|remark)$/.test(aspect) ? 'note' : 'fault'
 }
 
@@ -38,13 +38,15 @@ const unfed = ['corosync', 'quorum', 'sbd-disk', 'device-wait', 'pmxcfs', 'lock'
 
 /** The aspects of the same node that can cause each aspect, the most likely first. */
 export const causes: ByAspect<readonly Aspect[]> = {
-  reset: [...unfed, 'token', 'packets', 'stall', 'kernel'],
+  reset: [...unfed, 'token', 'packets', 'stall', 'kernel', 'slow-disk'],
   watchdog: [...unfed, 'token', 'packets'],
   servant: ['corosync', 'quorum', 'sbd-disk', 'device-wait', 'shutdown', 'daemon', 'membership'],
   'sbd-disk': ['storage'],
   lock: ['quorum', 'pmxcfs', 'corosync', 'membership'],
   pmxcfs: ['token', 'packets', 'link', 'unsynchronised', 'kernel', 'storage'],
-  corosync: ['memory', 'shutdown'],
+  corosync: ['memory', 'shutdown', 'slow-disk'],
+  stall: ['slow-disk'],
+  'slow-disk': ['storage'],
   'corosync-absent': ['corosync'],
   daemon: ['corosync', 'corosync-absent', 'memory', 'timeouts', 'sbd-disk'],
   quorum: ['shutdown', 'membership', 'qnetd', 'card', 'token', 'packets'],
@@ -80,6 +82,9 @@ export const meanings: ByAspect<string> = {
   'fence-device': 'A device whose agent fails may be unable to fence.',
   servant: 'sbd resets the node only if too few of its other servants are healthy.',
   dlm: 'GFS2, OCFS2 and clustered LVM hang while dlm waits.',
+  planner: 'Until a plan succeeds, the cluster starts and recovers nothing.',
+  'slow-disk': 'Changes of the CIB and recoveries wait for such a save.',
+  'clock-step': 'Date rules and failure-timeout can then take effect early or late.',
   flapping: 'The membership was flapping.',
   clock: 'That affects only the graphs.',
 }
@@ -87,6 +92,7 @@ export const meanings: ByAspect<string> = {
 /** Why such a period comes about, where that is always the same. */
 export const reasons: ByAspect<string> = {
   'split-brain': 'That happens when both sides are primary while disconnected, at once or one after the other.',
+  planner: 'That is a fault in Muster, which a change of the configuration or the status has brought out.',
   'no-fencing': 'The cluster starts nothing that it could not recover safely.',
   unfit: 'An agent sets this attribute when its test fails, and location rules may then keep resources off the node.',
   'active-twice':
@@ -104,6 +110,8 @@ export const reasons: ByAspect<string> = {
 
 /** The usual causes, for an answer that has found none. They complete "Usually". */
 export const usualCauses: ByAspect<string> = {
+  'slow-disk': 'the storage is overloaded, as during a backup or a snapshot, or a path to it is failing',
+  'clock-step': 'a time service or an operator has set the clock, or the machine was suspended',
   fencing: 'the cluster has lost the node, or a stop has failed there',
   watchdog: 'the node has lost quorum or its disks, or is overloaded',
   lock: 'the node has lost quorum, or /etc/pve is blocked',
@@ -130,6 +138,7 @@ export const cures: ByAspect<Text> = {
   reset: ({ node }) => `the cluster starting on ${node} again`,
   reboot: ({ node }) => `the cluster starting on ${node} again`,
   corosync: 'that it started again',
+  planner: 'that a plan succeeded again',
   quorum: 'that quorum returned',
   unclean: 'a fencing of that node, or its return',
   ticket: 'that the ticket was granted again',
@@ -176,6 +185,9 @@ export const advice: ByAspect<Text> = {
   flapping: 'Check the loss and latency of the network between all nodes, and their load.',
   link: ({ node, host }) =>
     `${node === host ? 'Check' : `Unless ${node} was down then, check`} the cable, the switch port and the latency of that link.`,
+  planner: 'Report the error, with the archive of `muster report`.',
+  'slow-disk': ({ name, node }) => `Check the storage of ${name} on ${node}, for example with \`iostat -x\`.`,
+  'clock-step': ({ node }) => `Check the hardware clock and the time service of ${node}.`,
   mtu: pathMtu,
   foreign: 'Compare corosync.conf, the authkey and the version of corosync on all nodes.',
   pmxcfs: "Read corosync's log of that time on all nodes, and see `corosync-cfgtool -s`.",
@@ -193,6 +205,7 @@ export const advice: ByAspect<Text> = {
 export const remedies: ByAspect<Text> = {
   'split-brain':
     'Compare `drbdadm status` on all nodes, and decide whose data to keep. Then connect the other side, as Secondary, with `--discard-my-data`.',
+  planner: 'Undo the last change with `muster cib rollback`, or restart a daemon that fails alone.',
   'no-fencing': 'Configure a fence device.',
   unclean: 'Check that there is quorum, a fence device and stonith-enabled=true, since fencing needs them.',
   replica: "Compare `drbdadm status` and DRBD's configuration on all nodes.",

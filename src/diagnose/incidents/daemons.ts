@@ -1,10 +1,12 @@
 import { listed } from '../../report/check-text.ts'
+import { nodeList } from '../facts/describe.ts'
 import { type Fact, lastTime, minute, second } from '../facts/fact.ts'
+import { distinctBy } from '../grouped.ts'
 import { checkConf, exitStatuses, obstacles, signalCauses } from '../meanings/reasons.ts'
 import type { Claim } from '../state/claims.ts'
-import { longest } from '../state/periods.ts'
+import { longest, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
-import type { Narrator } from './account.ts'
+import type { Draft, Narrator } from './account.ts'
 import { journal } from './commands.ts'
 import { mayBeShutdown } from './resets.ts'
 import { claim, quoting, say } from './sentences.ts'
@@ -18,6 +20,8 @@ export const corosyncAccount: Narrator = (period, state, { cause }) => {
     const advice = [`Give ${node} and the members the same, current corosync.conf.`]
     return { cause: undefined, reasons, advice, covers: state.near('shutdown', at, minute, node) }
   }
+  const halts = isHalt(period) ? state.near('corosync', at, minute / 2).filter(isHalt) : []
+  if (halts.some(one => one.node !== node)) return jointHalts(main, halts, state)
   const logged = state.all('error', { host: node, program: 'corosync' }, at - 2 * second, at)
   // The init script only reports the exit.
   const errors = logged.filter(({ reason = '' }) => !reason.endsWith('[FAILED]'))
@@ -29,7 +33,8 @@ export const corosyncAccount: Narrator = (period, state, { cause }) => {
   const isLost = kind === 'corosync-lost'
   const readJournal = journal(node, isLost ? 'corosync was stopped or crashed' : 'the daemon ended')
   return {
-    cause: isLost || cause?.aspect === 'memory' ? cause : undefined,
+    cause:
+      isLost || cause?.aspect === 'memory' || (cause?.aspect === 'slow-disk' && isHalt(period)) ? cause : undefined,
     reasons: [
       quoting(`corosync on ${node} logged`, errors),
       crashesBeside(main, state),
@@ -45,6 +50,27 @@ export const corosyncAccount: Narrator = (period, state, { cause }) => {
     ],
     ...(mayBeShutdown(period, state) && { severity: 'possible' }),
     covers: state.current('error', at, 2 * second, node),
+  }
+}
+
+export function isHalt({ main }: Period): boolean {
+  return main.name === 'Muster' && main.reason?.startsWith('halted: ') === true
+}
+
+function jointHalts(own: Fact, halts: readonly Period[], state: State): Draft {
+  const facts = halts.map(({ main }) => main)
+  const nodes = nodeList([...new Set(facts.map(({ node }) => node))])
+  const errors = distinctBy(facts, ({ reason }) => reason).slice(0, 3)
+  return {
+    event: claim(`Muster halted on ${nodes}`, own, ...facts),
+    reasons: [
+      ...errors.map(one => claim(`${one.node} logged "${one.reason}".`, one)),
+      'Daemons that halt together usually have one cause, such as a change that all have received, or shared storage.',
+    ],
+    advice: [
+      'Remove the cause that the error names. If it is in Muster, report it with the archive of `muster report`.',
+    ],
+    covers: [...halts, ...facts.flatMap(({ at, node }) => state.near('restart', at, 2 * minute, node))],
   }
 }
 

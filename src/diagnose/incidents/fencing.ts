@@ -9,6 +9,7 @@ import { closedAt, factOf, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { commandsFor, isOfProxmox, testDevice } from './commands.ts'
+import { isHalt } from './daemons.ts'
 import { maintenanceDuring, recoveryOf, resumptionAfter } from './recovery.ts'
 import { missedFencing, missedReset } from './resets.ts'
 import { claim, namesIn, open, say, sentence, timed, unended, unless } from './sentences.ts'
@@ -301,6 +302,9 @@ function triggerOf(period: Period, state: State): Draft {
   if (mayBeLoss && lost && (given || !lost.end || lost.end.at > first.at - minute / 2)) return { cause: lost, stated }
   const died = /process is no longer/.test(reason) && state.causeAmong('daemon', node, first.at, minute)
   if (died) return { cause: died, stated }
+  // If the other daemons have halted too, none has seen the node leave.
+  const halt = state.causeAmong('corosync', node, first.at, 10 * minute)
+  if (halt && isHalt(halt)) return { cause: halt, stated }
   const [remote] = state.current('remote', first.at, 3 * minute, node)
   // The log of the victim may be the only one.
   const own = state.causeAmong(['corosync', 'stall', 'quorum', 'membership', 'token'], node, first.at)

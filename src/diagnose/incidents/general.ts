@@ -5,6 +5,7 @@ import type { Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Account, Narrator } from './account.ts'
 import * as catalogue from './catalogue.ts'
+import { circumstancesOf } from './circumstances.ts'
 import { commandsFor } from './commands.ts'
 import { claim, lasting, overSince, say, timed, unended } from './sentences.ts'
 
@@ -13,7 +14,13 @@ export function accountOf(period: Period, state: State, narrator: Narrator | und
   const general = generalAccount(period, state)
   const { meaning, reasons, outcome, advice, ...rest } = { ...general, ...narrator?.(period, state, general) }
   const kept = (passage: Passage) => supported(state, passage, ...rest.event.from.slice(0, 1))
-  return { ...rest, meaning: kept(meaning), reasons: kept(reasons), outcome: kept(outcome), advice: kept(advice) }
+  return {
+    ...rest,
+    meaning: [...kept(meaning), ...kept(circumstancesOf(period, state))],
+    reasons: kept(reasons),
+    outcome: kept(outcome),
+    advice: kept(advice),
+  }
 }
 
 function generalAccount(period: Period, state: State): Account {

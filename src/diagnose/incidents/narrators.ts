@@ -3,6 +3,7 @@ import { type FactKind, isDuringStart, lastTime, minute, second } from '../facts
 import { distinctBy } from '../grouped.ts'
 import { servantCauses } from '../meanings/reasons.ts'
 import type { Aspect } from '../state/aspects.ts'
+import { longest } from '../state/periods.ts'
 import type { Narrator } from './account.ts'
 import { agentAccount } from './agents.ts'
 import { absenceAccount, corosyncAccount, daemonAccount, pmxcfsAccount } from './daemons.ts'
@@ -52,7 +53,11 @@ export const narrators: Partial<Record<Aspect, Narrator>> = {
     return end || later ? { severity: 'possible', ...(later && { outcome }) } : {}
   },
   'active-twice': twiceAccount,
-  stall: ({ last }, state, { outcome }) => ({ outcome: [...outcome, mayBeFenced(last, state)] }),
+  stall: ({ last }, state, { outcome, cause }) => ({
+    outcome: [...outcome, mayBeFenced(last, state)],
+    ...(cause && { reasons: [], advice: [] }),
+  }),
+  'slow-disk': period => ({ event: say`${longest(period)}` }),
   foreign: ({ node, first, last }, state, { outcome }) => {
     const join = state.all('node-joined', { host: node }, lastTime(last) + second).find(one => one.node !== node)
     const cured = say`Possibly: ${join}${timed('at', join)}, and no such packet is logged after that.`

@@ -110,6 +110,13 @@ const rules = {
     repair: 'node-joined',
     relapses: true,
   },
+  planner: {
+    bad: ['plan-failed'],
+    good: ['plan-succeeded', 'operation-begun'],
+    of: [],
+    pause: Infinity,
+    cures: (end, seen) => end.kind === 'plan-succeeded' || end.at > (seen.at(-1)?.at ?? 0) + skew,
+  },
   'no-fencing': {
     bad: ['no-fencing'],
     good: ['operation-done', 'attribute'],
@@ -213,6 +220,7 @@ const rules = {
   memory: { bad: ['out-of-memory'] },
   kernel: { bad: ['lockup', 'task-hung'] },
   storage: { bad: ['storage-error'], good: ['storage-restored'], cures: (end, seen) => seen.some(isOn(end)) },
+  'slow-disk': { bad: ['save-slow'], pause: 2 * minute },
   agent: { bad: ['agent-error', 'agent-output'], good: resourceRuns, of: ['resource', 'node'], relapses: true },
   'corosync-absent': { bad: ['corosync-absent'], good: [...corosyncRuns, 'daemon-started'] },
   status: { bad: ['reported'], of: ['reason'] },
@@ -240,6 +248,7 @@ const rules = {
   },
   record: { bad: ['failure-on-record'], good: ['cleared'], of: ['resource', 'node'], when: isOldRecord },
   clock: { bad: ['clock-behind'] },
+  'clock-step': { bad: ['clock-stepped'], when: ({ program }) => program === 'muster' },
   warning: {
     bad: ['warning', 'agent-warning'],
     when: ({ kind, reason = '', explanation }) => kind === 'warning' || !!explanation || complaint.test(reason),

@@ -82,6 +82,16 @@ export const muster: Wordings = {
     line('contact-lost', /gathering: token lost in operational/),
     line('reformed', /formed ring \S+ with [\d ]+/),
     line('stalled', /the daemon was not scheduled, or was busy, for (?<span>\d+ ms)/),
+    line(
+      'save-slow',
+      /saving the state in (?<name>.+) (?:took|has taken) (?<span>[\d.]+ s)(?<value> so far)?: the disk is slow/,
+    ),
+    line('clock-stepped', /the clock was stepped by (?<value>[+-]\d+) s/),
+    line(
+      'plan-failed',
+      /the plan has failed(?:: (?<reason>.*)| on (?<name>.*))\. Nothing starts until a plan succeeds/,
+    ),
+    line('plan-succeeded', /a plan has succeeded again/),
     line('waits-for-all', /not quorate: .*; wait_for_all waits for (?<name>.*)/),
     line('quorum-lost', /not quorate: .*/),
     line('quorum-gained', /quorate: .*/),
