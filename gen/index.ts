@@ -24,6 +24,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Writer: () => import('./cluster/models/edits.ts').then(one => one.Writer),
   RecordedActivity: () => import('./cluster/models/evidence.ts').then(one => one.RecordedActivity),
   RecordedFencing: () => import('./cluster/models/evidence.ts').then(one => one.RecordedFencing),
+  Spoiler: () => import('./cluster/models/failed-plans.ts').then(one => one.Spoiler),
   FencerHost: () => import('./cluster/models/fence-consent.ts').then(one => one.FencerHost),
   Wiring: () => import('./cluster/models/fence-consent.ts').then(one => one.Wiring),
   Confinement: () => import('./cluster/models/fence-consent.ts').then(one => one.Confinement),

@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'e95bfa690ae0df910b062948c9ffb906c864634fcf4c161f0dada1387a4ed2ef',
+  hash: 'ebc5738e48f8710c6170e4d1b4f55ec59375172a93e42a431bd3ec8e1061e9fd',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

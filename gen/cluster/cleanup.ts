@@ -46,7 +46,7 @@ import { unpackHistory } from '../policy/unpack/history.ts'
  */
 
 const file = 'spec/cluster/cleanup.mu'
-const { itemAt, min, replaceAt } = partialOps(file)
+const { $attempt, itemAt, min, replaceAt } = partialOps(file)
 
 /**
  * A request for a cleanup. A field that is `None` selects everything. Unless `alone` is set, the request covers the whole group or clone
@@ -274,7 +274,9 @@ export function ownProbesDue(host: number, cib: Cib, pinned: SortedSet<string>):
   const changed = setOf<string>(
     due.items.filter(h2 => h2.changedSinceStart !== null && has(configured, instanceOf(h2))).map(h2 => h2.name),
   )
-  const byHand = size(changed) === 0 ? emptySet<string>() : intersect(changed, unmanagedOn(host, cib))
+  const byHand = size(changed) === 0
+    ? emptySet<string>()
+    : intersect(changed, $attempt<SortedSet<string>>(() => unmanagedOn(host, cib)) ?? emptySet<string>())
   return new List<Job>(
     due.items.map(
       h3 => has(byHand, h3.name)

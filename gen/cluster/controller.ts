@@ -71,7 +71,9 @@ import {
   withStoppedInDoubt,
 } from '../cluster/cleanup.ts'
 import { type RefusedAction, RefusedActionShape } from '../cluster/controller/activation.ts'
+import type { PlanOutcome } from '../cluster/controller/failed-plans.ts'
 import { type DigestedStep, digestOfPlan } from '../cluster/controller/plan-digests.ts'
+import { hasFailureAt, withFailuresRedated } from '../cluster/failure-dates.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
   type FencingOver,
@@ -169,6 +171,8 @@ import {
   ExecuteShape,
   type Expecting,
   ExpectingShape,
+  type FallbackBegun,
+  FallbackBegunShape,
   type FencedAlive,
   FencedAliveShape,
   type FencingNeeded,
@@ -187,6 +191,8 @@ import {
   ObeyShape,
   type Order,
   type Place,
+  type PlanFailed,
+  PlanFailedShape,
   type Planned,
   PlannedShape,
   type PlansDiffer,
@@ -303,6 +309,7 @@ import {
   withNodeHistory,
 } from '../cluster/peers.ts'
 import { type PlanInput, type TransitionPlan, planTransition } from '../cluster/planner.ts'
+import { barredWithoutPlan, fallbackSteps } from '../cluster/planner/fallback.ts'
 import { pauseOn } from '../cluster/planner/promotions.ts'
 import {
   type Replan,
@@ -341,6 +348,7 @@ import {
   type Deed,
   type Step,
   StepShape,
+  defaultOperationTimeout,
   fencingIn,
   hostOf,
   isUnblocked,
@@ -355,10 +363,12 @@ import {
 import { isVacated, mayHave, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
 import {
   deadManProtocol,
+  fallbackProtocol,
   gateProtocol,
   identityProtocol,
   protocolVersion,
   rolesProtocol,
+  seniorClockProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
@@ -410,6 +420,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `activation`: passes each start, promotion and migration through `cluster/gate`.
  * - `roles`: remembers for the gate the highest role that each instance may have.
  * - `plan-digests`: verifies that all members have the same plan.
+ * - `failed-plans`: survives an error in the planner.
  * - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
  * - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
  * - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
@@ -446,11 +457,11 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  */
 
 const file = 'spec/cluster/controller.mu'
-const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
+const { $attempt, delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:73)
+ * (spec/cluster/controller.mu:74)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -528,6 +539,10 @@ const TicketHeldBack$ = maker<TicketHeldBack>('kind', 'ticket', 'resource', 'nod
 const DigestedStep$ = maker<DigestedStep>('command', 'after')
 const PlanDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
+const Computed$ = maker<PlanOutcome>('kind', 'plan')
+const PlanFailed$ = maker<PlanFailed>('kind', 'error')
+const CanPlan$ = maker<CibWord>('kind', 'ring', 'able')
+const FallbackBegun$ = maker<FallbackBegun>('kind', 'fenced')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
@@ -593,6 +608,8 @@ export interface ControllerConfig {
    * every role, because the records are then rebuilt from those.
    */
   readonly carriesRoles: boolean
+  /** Whether an error in the planner is survived. Daemons do. Most models report it as a runtime error. */
+  readonly survivesFailedPlans: boolean
   /** Whether `Proposal` has an effect. Only the checks of the gate set this. */
   readonly takesProposals: boolean
 }
@@ -710,6 +727,10 @@ export interface ControllerState {
   readonly awaitingTime: boolean
   /** The time at which the next failure of the current transition expires. */
   readonly nextExpiry: number | null
+  /**
+   * For each node, the dates that `notBackdated` has given its failures, each with the date that the node had reported.
+   */
+  readonly postdated: SortedMap<NodeId, SortedMap<number, number>>
   /** It lasts until the pause ends, the configuration changes or the recheck interval is over. */
   readonly pausedPromotions: SortedMap<string, SortedSet<NodeId>>
   /** This daemon has been in a quorate ring. */
@@ -729,6 +750,10 @@ export interface ControllerState {
   readonly expectedDigests: SortedMap<NodeId, List<string>>
   /** The first member whose digest differed. */
   readonly dissenter: NodeId | null
+  /** This member's last attempt to plan has failed. */
+  readonly planFailed: boolean
+  /** The members that have reported on this ring that they cannot plan. */
+  readonly unableToPlan: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -802,6 +827,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     carried: emptyMap<NodeId, Carryover>(),
     awaitingTime: false,
     nextExpiry: null,
+    postdated: emptyMap<NodeId, SortedMap<number, number>>(),
     pausedPromotions: emptyMap<string, SortedSet<NodeId>>(),
     hadQuorum: false,
     neverQuorate: emptySet<NodeId>(),
@@ -812,6 +838,8 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     mayHaveForgotten: false,
     expectedDigests: emptyMap<NodeId, List<string>>(),
     dissenter: null,
+    planFailed: false,
+    unableToPlan: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -866,6 +894,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     carried: state.carried,
     awaitingTime: state.awaitingTime,
     nextExpiry: state.nextExpiry,
+    postdated: state.postdated,
     pausedPromotions: state.pausedPromotions,
     hadQuorum: state.hadQuorum,
     neverQuorate: state.neverQuorate,
@@ -876,6 +905,8 @@ function copy(state: ControllerState): Open<ControllerState> {
     mayHaveForgotten: state.mayHaveForgotten,
     expectedDigests: state.expectedDigests,
     dissenter: state.dissenter,
+    planFailed: state.planFailed,
+    unableToPlan: state.unableToPlan,
     armed: state.armed,
   }
 }
@@ -976,6 +1007,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.nextExpiry = first.nextExpiry
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.postdated, first.postdated)) {
+    state.postdated = first.postdated
+    settled = true
+  }
   if (phase !== 'Acting' && !same(state.pausedPromotions, first.pausedPromotions)) {
     state.pausedPromotions = first.pausedPromotions
     settled = true
@@ -1024,6 +1059,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
           'CarriedOver',
           'NeverQuorate',
           'RolesKnown',
+          'CanPlan',
           'InDoubt',
           'HasQuorum',
           'Ran',
@@ -1088,23 +1124,23 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:209 */
+/** spec/cluster/controller.mu:213 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:210 */
+/** spec/cluster/controller.mu:214 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(254, probes)
-  state.survived = x.wrote(255, sameBoot)
+  state.inherited = x.wrote(281, probes)
+  state.survived = x.wrote(282, sameBoot)
 }
 
-/** spec/cluster/controller.mu:214 */
+/** spec/cluster/controller.mu:218 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(256, alter(state.replica, { cluster }))
+  state.replica = x.wrote(283, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1114,26 +1150,26 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(257, emptySet<NodeId>())
+  state.members = x.wrote(284, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:30 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(258, installed)
-  state.members = x.wrote(259, all)
+  state.ring = x.wrote(285, installed)
+  state.members = x.wrote(286, all)
 }
 
 /**
  * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
  * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
- * (spec/cluster/controller/status-exchange.mu:49)
+ * (spec/cluster/controller/status-exchange.mu:50)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    260,
+    287,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1141,67 +1177,67 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(261, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(288, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:55 */
+/** spec/cluster/controller/status-exchange.mu:56 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(262, !established)) {
-    state.seen = x.wrote(263, emptyMap<NodeId, number>())
+  if (x.asked(289, !established)) {
+    state.seen = x.wrote(290, emptyMap<NodeId, number>())
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:59 */
+/** spec/cluster/controller/status-exchange.mu:60 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(264, true)
-  state.mayHaveForgotten = x.wrote(265, true)
+  state.resetUnproven = x.wrote(291, true)
+  state.mayHaveForgotten = x.wrote(292, true)
 }
 
-/** spec/cluster/controller/status-exchange.mu:64 */
+/** spec/cluster/controller/status-exchange.mu:65 */
 function onAllKnowSatellites(x: ControllerWork): void {
   sendStatusReport(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:144 */
+/** spec/cluster/controller/status-exchange.mu:146 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(266, now !== state.quorate)) return x.refuse(266) // the value is unchanged
-  state.quorate = x.wrote(267, now)
-  if (x.asked(268, has(keysOf(state.reports), self))) {
+  if (!x.asked(293, now !== state.quorate)) return x.refuse(293) // the value is unchanged
+  state.quorate = x.wrote(294, now)
+  if (x.asked(295, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:211 */
+/** spec/cluster/controller/status-exchange.mu:213 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    269,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:212:18'),
-  )) return x.refuse(269)
+    296,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:214:18'),
+  )) return x.refuse(296)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:219)
+ * (spec/cluster/controller.mu:223)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(270, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(271, put(state.reports, from2, report))
-        if (x.asked(272, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(297, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(298, put(state.reports, from2, report))
+        if (x.asked(299, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(273, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(300, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1209,52 +1245,59 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(274, same(theirs2, state.ring))) {
-        state.carried = x.wrote(275, put(state.carried, from2, carryover))
+      if (x.asked(301, same(theirs2, state.ring))) {
+        state.carried = x.wrote(302, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(276, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(277, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(303, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(304, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs4, report: report2 } = msg
-      if (x.asked(278, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(279, put(state.roleReports, from2, report2))
+      if (x.asked(305, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(306, put(state.roleReports, from2, report2))
+        break matched
+      }
+    }
+    if (msg.kind === 'CanPlan') {
+      const { ring: theirs5, able } = msg
+      if (x.asked(307, same(theirs5, state.ring))) {
+        notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
-      const { ring: theirs5, resources } = msg
-      if (x.asked(280, same(theirs5, state.ring))) {
-        state.doubts = x.wrote(281, union(state.doubts, resources))
+      const { ring: theirs6, resources } = msg
+      if (x.asked(308, same(theirs6, state.ring))) {
+        state.doubts = x.wrote(309, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(282, has(keysOf(state.reports), from2))) {
+      if (x.asked(310, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          283,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '230:53'), { quorate: now })),
+          311,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '235:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(284, has(keysOf(state.reports), from2))) {
+      if (x.asked(312, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          285,
+          313,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '231:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '232:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '236:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '237:9').own, job, ending),
             }),
           ),
         )
@@ -1263,18 +1306,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(286, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(314, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          287,
+          315,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '237:9'), {
+            alter(valueAt(state.reports, from2, '242:9'), {
               absences: put(
-                valueAt(state.reports, from2, '237:9').absences,
+                valueAt(state.reports, from2, '242:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '237:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '242:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1282,35 +1325,35 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(288, has(state.roleReports, from2) && node !== from2)) {
+        if (x.asked(316, has(state.roleReports, from2) && node !== from2)) {
           state.roleReports = x.wrote(
-            289,
+            317,
             put(
               state.roleReports,
               from2,
-              alter(valueAt(state.roleReports, from2, '239:11'), {
-                roles: dropKeys(valueAt(state.roleReports, from2, '239:38').roles, setOf<NodeId>([node])),
+              alter(valueAt(state.roleReports, from2, '244:11'), {
+                roles: dropKeys(valueAt(state.roleReports, from2, '244:38').roles, setOf<NodeId>([node])),
               }),
             ),
           )
         }
-        if (x.asked(290, from2 === self)) {
-          state.fenced = x.wrote(291, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(318, from2 === self)) {
+          state.fenced = x.wrote(319, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
-      const { ring: theirs6, node: node2 } = msg
-      if (x.asked(292, same(theirs6, state.ring))) {
+      const { ring: theirs7, node: node2 } = msg
+      if (x.asked(320, same(theirs7, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
-      const { ring: theirs7, fencer } = msg
-      if (x.asked(293, same(theirs7, state.ring))) {
-        if (x.asked(294, fencer === self)) {
+      const { ring: theirs8, fencer } = msg
+      if (x.asked(321, same(theirs8, state.ring))) {
+        if (x.asked(322, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1318,7 +1361,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(295, has(keysOf(state.reports), from2))) {
+      if (x.asked(323, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1337,7 +1380,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:254)
+ * (spec/cluster/controller.mu:259)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1349,29 +1392,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(296, done2)) {
+      if (x.asked(324, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(297, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(298, true)
+      if (x.asked(325, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(326, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(299, done3)) {
+      if (x.asked(327, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(300, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(301, true)
+      if (x.asked(328, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(329, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1383,10 +1426,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(302, has(keysOf(state.reports), from2))) {
+      if (x.asked(330, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          303,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '269:9'), { quorate: now })),
+          331,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '274:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1394,15 +1437,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(304, same(theirs, state.ring))) {
+      if (x.asked(332, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(305, same(theirs2, state.ring))) {
-        if (x.asked(306, fencer === self)) {
+      if (x.asked(333, same(theirs2, state.ring))) {
+        if (x.asked(334, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1410,7 +1453,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(307, has(keysOf(state.reports), from2))) {
+      if (x.asked(335, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1418,14 +1461,16 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        308,
-        size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2) || isExpiryDue(x, now2),
+        336,
+        size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
+          isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(309, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(337, emptyMap<string, SortedSet<NodeId>>())
       }
+      takeBackDates(x, now2)
       state.replica = x.wrote(
-        310,
+        338,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1434,8 +1479,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(311, same(theirs3, state.ring))) {
+      if (x.asked(339, same(theirs3, state.ring))) {
         reachTime(x, reading)
+        break matched
+      }
+    }
+    if (msg.kind === 'CanPlan') {
+      const { ring: theirs4, able } = msg
+      if (x.asked(340, same(theirs4, state.ring))) {
+        notePlanner(x, from2, able)
         break matched
       }
     }
@@ -1444,8 +1496,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'PlanDigest') {
-      const { ring: theirs4, digest } = msg
-      if (x.asked(312, same(theirs4, state.ring))) {
+      const { ring: theirs5, digest } = msg
+      if (x.asked(341, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1458,8 +1510,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(313, false)
-      state.fresh = x.wrote(314, false)
+      state.waits = x.wrote(342, false)
+      state.fresh = x.wrote(343, false)
       break matched
     }
     {
@@ -1478,12 +1530,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    315,
+    344,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(315)
-  state.own = x.wrote(316, afterResult(x, state.own, job, ending))
+  )) return x.refuse(344)
+  state.own = x.wrote(345, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1493,51 +1545,49 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(317, done2 && action !== 'on')) {
-    state.fenced = x.wrote(318, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(346, done2 && action !== 'on')) {
+    state.fenced = x.wrote(347, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(319, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(348, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(320, has(state.rebooting, node) && has(state.members, node))) return x.refuse(320)
+  if (!x.asked(349, has(state.rebooting, node) && has(state.members, node))) return x.refuse(349)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(321, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(350, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(322, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(351, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:315)
+ * (spec/cluster/controller.mu:322)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  const { self, state } = x
-  // only the member with the lowest id sends this
-  if (!x.asked(323, size(state.members) !== 0 && self === min(state.members, '316:36'))) return x.refuse(323)
+  if (!x.asked(352, sendsTicks(x))) return x.refuse(352) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:319 */
+/** spec/cluster/controller.mu:326 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller/requests.mu:19 */
+/** spec/cluster/controller/requests.mu:20 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1552,18 +1602,18 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(324, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(353, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:25:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:26:9'),
         )
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(325, !has(online(x), node2))) {
+      if (x.asked(354, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1575,14 +1625,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(326, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(355, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(327, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(356, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1602,47 +1652,47 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(328, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(357, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:85 */
+/** spec/cluster/controller/requests.mu:87 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(329, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(358, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    330,
+    359,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(331, state.phase === 'Acting')) {
+  if (x.asked(360, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:91 */
+/** spec/cluster/controller/requests.mu:93 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(332, !same(written, state.attributes))) return x.refuse(332) // nothing has changed
+  if (!x.asked(361, !same(written, state.attributes))) return x.refuse(361) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(333, written)
+  state.attributes = x.wrote(362, written)
   // the first transition on this ring will use them
-  if (!x.asked(334, state.phase === 'Acting')) return x.refuse(334)
+  if (!x.asked(363, state.phase === 'Acting')) return x.refuse(363)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(335, completing)
+  state.restarting = x.wrote(364, completing)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:105 */
+/** spec/cluster/controller/requests.mu:107 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   awaitTime(x, cluster.cib)
   reconfigure(x, cluster, changed)
@@ -1657,7 +1707,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    336,
+    365,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1679,9 +1729,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(337, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(366, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(338, true)
+  state.held = x.wrote(367, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1692,13 +1742,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(339, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(339)
+  if (!x.asked(368, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(368)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:62:13')
-  if (x.asked(340, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(369, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    341,
+    370,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1714,7 +1764,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      342,
+      371,
       hostOf(
         valueAt(
           state.steps,
@@ -1727,7 +1777,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(343, true)
+  state.held = x.wrote(372, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1738,11 +1788,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    344,
+    373,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    345,
+    374,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1766,32 +1816,32 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(346, state.held || !same(without2, state.unheard))) return x.refuse(346)
-  if (x.asked(347, !same(without2, state.unheard))) {
+  if (!x.asked(375, state.held || !same(without2, state.unheard))) return x.refuse(375)
+  if (x.asked(376, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(348, false)
-  state.unheard = x.wrote(349, without2)
+  state.held = x.wrote(377, false)
+  state.unheard = x.wrote(378, without2)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/shutdown.mu:16 */
+/** spec/cluster/controller/shutdown.mu:19 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(350, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(350) // the request is not a shutdown
+  if (!x.asked(379, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(379) // the request is not a shutdown
   x.arm(
     escalation,
-    delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
+    delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
   )
 }
 
 /**
  * The shutdown is escalated only if it is blocked. Actions in flight have their own timeouts.
- * (spec/cluster/controller/shutdown.mu:36)
+ * (spec/cluster/controller/shutdown.mu:39)
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(351, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(380, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1801,32 +1851,32 @@ function onEscalation(x: ControllerWork): void {
 
 /**
  * The `shutdownBarrierId` barrier has been answered, so the node can exit.
- * (spec/cluster/controller/shutdown.mu:46)
+ * (spec/cluster/controller/shutdown.mu:49)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(352, id === shutdownBarrierId)) return x.refuse(352) // the answer is for the runtime
+  if (!x.asked(381, id === shutdownBarrierId)) return x.refuse(381) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster/controller/time.mu:69 */
+/** spec/cluster/controller/time.mu:77 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(353, state.phase === 'Acting')) {
+  if (x.asked(382, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
 
-/** spec/cluster/controller/time.mu:73 */
+/** spec/cluster/controller/time.mu:81 */
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(354, state.phase === 'Acting' && self === senior(x))) return x.refuse(354)
+  if (!x.asked(383, state.phase === 'Acting' && self === senior(x))) return x.refuse(383)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    355,
+    384,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1834,15 +1884,16 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  if (x.asked(356, isExpiryDue(x, reading.utc))) {
+  const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
+  if (x.asked(385, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    357,
+    386,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(357)
+  )) return x.refuse(386)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1855,17 +1906,17 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
           min(
             union(
               union(upcoming, expiring),
-              setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:85:54')]),
+              setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:94:54')]),
             ),
-            'spec/cluster/controller/time.mu:85:26',
+            'spec/cluster/controller/time.mu:94:26',
           ) -
             reading.utc,
-          'spec/cluster/controller/time.mu:85:26',
+          'spec/cluster/controller/time.mu:94:26',
         ) *
           1000,
-        'spec/cluster/controller/time.mu:85:25',
+        'spec/cluster/controller/time.mu:94:25',
       ),
-      'spec/cluster/controller/time.mu:85:5',
+      'spec/cluster/controller/time.mu:94:5',
     ),
   )
 }
@@ -1873,24 +1924,24 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(358, state.phase === 'Acting')) return x.refuse(358) // a new ring gets a transition anyway
+  if (!x.asked(387, state.phase === 'Acting')) return x.refuse(387) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu:30 */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(359, size(instances) !== 0)) return x.refuse(359) // nothing was left active
+  if (!x.asked(388, size(instances) !== 0)) return x.refuse(388) // nothing was left active
   state.roles = x.wrote(
-    360,
+    389,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
 
-/** spec/cluster/controller/plan-digests.mu:45 */
+/** spec/cluster/controller/plan-digests.mu:48 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(361, state.dissenter !== null)) {
+  if (x.asked(390, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -1898,10 +1949,10 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/transition.mu:32 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  if (x.asked(362, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+  if (x.asked(391, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
     reportDroppedRoles(x)
   }
-  state.ringProtocol = x.wrote(363, protocol)
+  state.ringProtocol = x.wrote(392, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:36 */
@@ -1913,8 +1964,9 @@ function suspend(x: ControllerWork): void {
   state.carried = x.wrote(3, emptyMap<NodeId, Carryover>())
   state.neverQuorate = x.wrote(4, emptySet<NodeId>())
   state.roleReports = x.wrote(5, emptyMap<NodeId, RoleReport>())
-  if (x.asked(6, !config.carriesRoles)) {
-    state.roles = x.wrote(7, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
+  state.unableToPlan = x.wrote(6, emptySet<NodeId>())
+  if (x.asked(7, !config.carriesRoles)) {
+    state.roles = x.wrote(8, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
   }
   x.cancel(enough)
 }
@@ -1922,61 +1974,61 @@ function suspend(x: ControllerWork): void {
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:68)
+ * (spec/cluster/controller/status-exchange.mu:69)
  */
 function sendStatusReport(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(8, size(state.members) !== 0)) return // the ring has ended
+  if (!x.asked(9, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
-  if (x.asked(9, state.survived && tracksSurvivors(x))) {
-    state.own = x.wrote(10, asSurvivor(state.own))
+  if (x.asked(10, state.survived && tracksSurvivors(x))) {
+    state.own = x.wrote(11, asSurvivor(state.own))
   }
-  state.survived = x.wrote(11, false)
-  if (x.asked(12, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
-    state.own = x.wrote(13, withProbeFirst(state.own, false))
-    state.resetUnproven = x.wrote(14, false)
+  state.survived = x.wrote(12, false)
+  if (x.asked(13, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+    state.own = x.wrote(14, withProbeFirst(state.own, false))
+    state.resetUnproven = x.wrote(15, false)
   }
-  if (x.asked(15, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(16, state.ring.seq)
+  if (x.asked(16, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(17, state.ring.seq)
   }
   state.seen = x.wrote(
-    17,
+    18,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      18,
+      19,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:81:48')),
-              'spec/cluster/controller/status-exchange.mu:81:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:82:48')),
+              'spec/cluster/controller/status-exchange.mu:82:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.roles = x.wrote(19, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
-  state.fenced = x.wrote(20, emptySet<NodeId>())
+  state.roles = x.wrote(20, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
+  state.fenced = x.wrote(21, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:86:74')) &&
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:87:74')) &&
         tracksSurvivors(x)
     ).map(([n2, h2]) => n2),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:90:13').peer !== null
+      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:91:13').peer !== null
     ).map(
       ([n3, h3]) => [
         n3,
-        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:88:20'), get(state.asOf, n3) ?? 0),
+        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:89:20'), get(state.asOf, n3) ?? 0),
       ] as const
     ),
   )
@@ -1993,7 +2045,7 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(21, size(state.doubted) !== 0)) {
+  if (x.asked(22, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -2002,6 +2054,7 @@ function sendStatusReport(x: ControllerWork): void {
   sendCarryover(x)
   reportIfNeverQuorate(x)
   reportRoles(x)
+  reportIfUnableToPlan(x)
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report: mine }) }))
 }
 
@@ -2009,14 +2062,14 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:115)
+ * (spec/cluster/controller/status-exchange.mu:117)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(22, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(23, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(24, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(23, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(24, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(25, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -2024,7 +2077,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
- * (spec/cluster/controller/status-exchange.mu:126)
+ * (spec/cluster/controller/status-exchange.mu:128)
  */
 function admitSurvivors(x: ControllerWork): void {
   const { self, state } = x
@@ -2033,47 +2086,47 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      25,
+      26,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:128:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:130:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:128:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:130:51').own),
             true,
           ),
         }),
       ),
     )
-    if (x.asked(26, n === self)) {
-      state.own = x.wrote(27, withProbeFirst(asSurvivor(state.own), true))
+    if (x.asked(27, n === self)) {
+      state.own = x.wrote(28, withProbeFirst(asSurvivor(state.own), true))
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:130:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:132:18').unprobed.items) {
       state.reports = x.wrote(
-        28,
+        29,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:131:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:133:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:131:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:133:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(29, n === self)) {
-        state.inherited = x.wrote(30, dropKeys(state.inherited, setOf<Job>([job])))
-        state.own = x.wrote(31, withPendingOperation(state.own, job))
+      if (x.asked(30, n === self)) {
+        state.inherited = x.wrote(31, dropKeys(state.inherited, setOf<Job>([job])))
+        state.own = x.wrote(32, withPendingOperation(state.own, job))
         x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
       }
     }
     state.reports = x.wrote(
-      32,
+      33,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:138:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:140:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2083,40 +2136,40 @@ function admitSurvivors(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:151)
+ * (spec/cluster/controller/status-exchange.mu:153)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(33, 'Acting')
-  if (x.asked(34, tracksSurvivors(x))) {
+  x.become(34, 'Acting')
+  if (x.asked(35, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(35, has(state.members, n))) {
+    if (x.asked(36, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:157:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:157:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:159:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:159:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:158:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:160:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:158:9',
+          'spec/cluster/controller/status-exchange.mu:160:9',
         ),
       })
     } else {
       state.seen = x.wrote(
-        36,
+        37,
         put(
           state.seen,
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:160:20',
+            'spec/cluster/controller/status-exchange.mu:162:20',
           ),
         ),
       )
@@ -2125,50 +2178,55 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:162:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:164:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:163:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:165:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:164:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:166:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:161:9',
+          'spec/cluster/controller/status-exchange.mu:163:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(37, state.seen)
-  state.doubted = x.wrote(38, state.doubts)
-  state.memory = x.wrote(39, rememberDoubts(state.memory, cib, state.doubts, state.members))
-  state.doubts = x.wrote(40, emptySet<string>())
+  state.asOf = x.wrote(38, state.seen)
+  state.doubted = x.wrote(39, state.doubts)
+  state.memory = x.wrote(40, rememberDoubts(state.memory, cib, state.doubts, state.members))
+  state.doubts = x.wrote(41, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:172:16'),
+    now: maxOf(
+      pairs(state.reports).filter(([n2, r3]) => keepsTime(x, n2)),
+      ([n2, r3]) => r3.now,
+      [],
+      'spec/cluster/controller/status-exchange.mu:174:16',
+    ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:174:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:176:51'),
     ),
   })
   state.replica = x.wrote(
-    41,
+    42,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   mergeRoles(x)
   state.waits = x.wrote(
-    42,
+    43,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(43, state.waits)) {
+  if (x.asked(44, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(44, false)
+    state.fresh = x.wrote(45, false)
   }
   state.reports = x.wrote(
-    45,
-    mapValues(state.reports, (r6, n2) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n2))),
+    46,
+    mapValues(state.reports, (r6, n3) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n3))),
   )
   adoptCarryover(x)
   updateQuorum(x)
@@ -2177,44 +2235,44 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:199)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:201)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    46,
+    47,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(47, quorum(x))) {
+  if (x.asked(48, quorum(x))) {
     state.replica = x.wrote(
-      48,
+      49,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
-    state.hadQuorum = x.wrote(49, true)
-    state.neverQuorate = x.wrote(50, emptySet<NodeId>())
+    state.hadQuorum = x.wrote(50, true)
+    state.neverQuorate = x.wrote(51, emptySet<NodeId>())
   }
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:306) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:313) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    51,
+    52,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '307:56'), now),
-            '307:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '314:56'), now),
+            '314:5',
           ),
         }),
       }),
@@ -2230,9 +2288,9 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(52, has(keysOf(state.reports), from2))) {
+    if (x.asked(53, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        53,
+        54,
         put(
           state.reports,
           from2,
@@ -2251,14 +2309,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     const previous = lastAction(outcomesOf(hostHistory(x, h), job))
     setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, notBackdated(x, job, ending)))
     updateRole(x, from2, job, ending)
-    state.replica = x.wrote(
-      54,
-      alter(state.replica, {
-        cluster: alter(state.replica.cluster, {
-          cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
-        }),
-      }),
-    )
+    noteDate(x, from2, job, ending)
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = mine.items.some(
@@ -2434,7 +2485,7 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:43)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:44)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId, undelayed: boolean): void {
   const { state } = x
@@ -2442,18 +2493,19 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
     place(x),
     it =>
       it !== null
-        ? barredOn(runScheduler(state.replica.cluster.cib).work, it)
+        ? $attempt<SortedSet<string>>(() => barredOn(runScheduler(state.replica.cluster.cib).work, it)) ??
+            barredWithoutPlan(state.replica.cluster.cib, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:49:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:51:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:55 */
+/** spec/cluster/controller/requests.mu:57 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
@@ -2474,7 +2526,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:69)
+ * (spec/cluster/controller/requests.mu:71)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -2485,7 +2537,7 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:79)
+ * (spec/cluster/controller/requests.mu:81)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -2501,7 +2553,7 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
- * (spec/cluster/controller/requests.mu:111)
+ * (spec/cluster/controller/requests.mu:113)
  */
 function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
   const { state } = x
@@ -2511,10 +2563,14 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   if (!x.asked(84, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   state.roles = x.wrote(85, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
   reconcileRoles(x, keysOf(cluster.hosts))
-  probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
+  probeAgain(
+    x,
+    $attempt<SortedSet<string>>(() => inactiveAndManagedAgain(before2, state.replica.cluster.cib)) ??
+      setOf<string>(before2.resources.items.map(r => r.name)),
+  )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:122:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:124:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -2522,9 +2578,9 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:123:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:123:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -2544,7 +2600,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:133)
+ * (spec/cluster/controller/requests.mu:135)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
@@ -2557,7 +2613,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:152)
+ * (spec/cluster/controller/requests.mu:154)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2574,22 +2630,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       91,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:163:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:165:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:164:36'),
-        'spec/cluster/controller/requests.mu:164:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:166:36'),
+        'spec/cluster/controller/requests.mu:166:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:166:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:168:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:165:9',
+          'spec/cluster/controller/requests.mu:167:9',
         ),
       })
     } else if (x.asked(92, has(keysOf(state.reports), n))) {
@@ -2598,10 +2654,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:170:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:170:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:172:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:172:48').own,
           ),
-          'spec/cluster/controller/requests.mu:170:9',
+          'spec/cluster/controller/requests.mu:172:9',
         ),
       })
     }
@@ -2614,7 +2670,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:175:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:177:46')] as const
           ),
         ),
       ),
@@ -2650,7 +2706,10 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
       ).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
-    wait: int(durationValue(settings(x), 'satellite-grace', 20000) * 1, 'spec/cluster/controller/satellites.mu:35:13'),
+    wait: int(
+      Math.max(0, durationValue(settings(x), 'satellite-grace', 20000)) * 1,
+      'spec/cluster/controller/satellites.mu:35:13',
+    ),
     redefined,
   }))
 }
@@ -2669,7 +2728,7 @@ function commandSatellite(x: ControllerWork, host: number, directive: Directive)
 
 /**
  * Sets the node's `shutdown` attribute, so that the scheduler stops its resources. A node that the CIB lacks can exit at once.
- * (spec/cluster/controller/shutdown.mu:22)
+ * (spec/cluster/controller/shutdown.mu:25)
  */
 function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
@@ -2683,11 +2742,11 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
     abortTransition(x, 'a node has asked to shut down')
     if (!x.asked(103, node === self)) return // another node shuts down
     state.own = x.wrote(104, withTransientValue(state.own, 'shutdown', booleanValue(true)))
-    x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
+    x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:33:9'))
   }
 }
 
-/** spec/cluster/controller/time.mu:43 */
+/** spec/cluster/controller/time.mu:51 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(105, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
@@ -2701,7 +2760,7 @@ function sendCarryover(x: ControllerWork): void {
   }))
 }
 
-/** spec/cluster/controller/time.mu:48 */
+/** spec/cluster/controller/time.mu:56 */
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
@@ -2717,7 +2776,7 @@ function adoptCarryover(x: ControllerWork): void {
   awaitTime(x, state.replica.cluster.cib)
 }
 
-/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu:60) */
+/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu:68) */
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
@@ -2726,7 +2785,7 @@ function awaitTime(x: ControllerWork, cib: Cib): void {
   requestReading(x)
 }
 
-/** spec/cluster/controller/time.mu:66 */
+/** spec/cluster/controller/time.mu:74 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
   if (x.asked(112, self === senior(x))) {
@@ -2736,7 +2795,7 @@ function requestReading(x: ControllerWork): void {
 
 /**
  * A rule that changes its truth has the effects of a change of the configuration.
- * (spec/cluster/controller/time.mu:89)
+ * (spec/cluster/controller/time.mu:98)
  */
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
@@ -2750,21 +2809,83 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
   }
 }
 
-/** spec/cluster/controller/time.mu:109 */
+/** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu:117) */
+function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
+  const { state } = x
+  const now = state.replica.cluster.cib.now
+  if (x.asked(117, keepsTime(x, node))) {
+    state.replica = x.wrote(
+      118,
+      alter(state.replica, {
+        cluster: alter(state.replica.cluster, {
+          cib: alter(state.replica.cluster.cib, { now: Math.max(now, ending.at) }),
+        }),
+      }),
+    )
+  }
+  // the result has kept its date
+  if (!x.asked(119, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:122:31'))
+  state.postdated = x.wrote(
+    120,
+    put(
+      state.postdated,
+      node,
+      merge(
+        keepPairs(
+          get(state.postdated, node) ?? emptyMap<number, number>(),
+          (date, reported) => hasFailureAt(history, date),
+        ),
+        mapOf<number, number>([[now, ending.at]]),
+      ),
+    ),
+  )
+}
+
+/**
+ * If the senior's clock was ahead and has been corrected, the failures that got their dates from it follow.
+ * (spec/cluster/controller/time.mu:129)
+ */
+function takeBackDates(x: ControllerWork, now: number): void {
+  const { state } = x
+  for (const [node, dates] of pairs(keepKeys(state.postdated, keysOf(state.replica.cluster.hosts)))) {
+    const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:131:15')
+    for (const [date, reported] of pairs(dates)) {
+      const corrected = Math.max(reported, now)
+      if (x.asked(121, corrected < date)) {
+        setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
+        state.postdated = x.wrote(
+          122,
+          put(
+            state.postdated,
+            node,
+            merge(
+              dropKeys(valueAt(state.postdated, node, 'spec/cluster/controller/time.mu:136:30'), setOf<number>([date])),
+              mapOf<number, number>([[corrected, reported]]),
+            ),
+          ),
+        )
+        abortTransition(x, 'a failure expires earlier')
+      }
+    }
+  }
+}
+
+/** spec/cluster/controller/time.mu:145 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(117, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(118, dropKeys(state.locks, names))
+  if (!x.asked(123, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(124, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /**
  * As with `crm_resource --refresh`, a node that is offline has to be named.
- * (spec/cluster/controller/time.mu:116)
+ * (spec/cluster/controller/time.mu:152)
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(119, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(125, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -2783,11 +2904,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(120, true)
+      state.partial = x.wrote(126, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        121,
+        127,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, promotionPause),
       )) {
         x.arm(
@@ -2808,10 +2929,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(122, false)
+  state.partial = x.wrote(128, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(123, has(state.armed, promotionPause) && !continues)) {
+  if (x.asked(129, has(state.armed, promotionPause) && !continues)) {
     x.cancel(promotionPause)
   }
   arrange(x, replans)
@@ -2822,7 +2943,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    124,
+    130,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -2835,7 +2956,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    125,
+    131,
     put(
       state.pausedPromotions,
       name2,
@@ -2847,7 +2968,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu:45 */
 function endPause(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(126, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(132, emptyMap<string, SortedSet<NodeId>>())
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
@@ -2879,8 +3000,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(127, isGated)) {
-    state.memory = x.wrote(128, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(133, isGated)) {
+    state.memory = x.wrote(134, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -2889,7 +3010,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu:64) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(129, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(135, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -2908,9 +3029,9 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(130, append(state.refusals, action))
+  state.refusals = x.wrote(136, append(state.refusals, action))
   state.steps = x.wrote(
-    131,
+    137,
     dropKeys(
       state.steps,
       only(
@@ -2919,7 +3040,7 @@ function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void
       ),
     ),
   )
-  state.index = x.wrote(132, indexOf(state.steps))
+  state.index = x.wrote(138, indexOf(state.steps))
   arrange(x, replansAtRefusal(state.steps))
 }
 
@@ -2928,7 +3049,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
   const { state } = x
   // the gate does not need to know
   if (!x.asked(
-    133,
+    139,
     state.ringProtocol >= gateProtocol && !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped,
   )) return
   x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
@@ -2941,7 +3062,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(134, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(140, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:88:20'),
@@ -2953,15 +3074,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu:36) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(135, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(141, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    136,
+    142,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(137, target !== node)) {
-    state.roles = x.wrote(138, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(143, target !== node)) {
+    state.roles = x.wrote(144, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -2971,14 +3092,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: Ending): 
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
   // the result changes no role
   if (!x.asked(
-    139,
+    145,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:46:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    140,
+    146,
     setRecord(
       state.roles,
       node,
@@ -2997,10 +3118,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(141, history.class !== 'stonith')) {
+      if (x.asked(147, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          142,
+          148,
           setRecord(
             state.roles,
             n,
@@ -3023,7 +3144,7 @@ function reportRoles(x: ControllerWork): void {
   const { config, state } = x
   // there is nothing to report
   if (!x.asked(
-    143,
+    149,
     config.carriesRoles && state.ringProtocol >= rolesProtocol && (size(state.roles) !== 0 || state.mayHaveForgotten),
   )) return
   x.emit(Announce$({
@@ -3050,7 +3171,7 @@ function reportDroppedRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu:83 */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(144, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(150, state.ringProtocol >= rolesProtocol)) {
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
         state.members.items.map(n => [n, rolesOfMember(state.roleReports, n, state.doubted)] as const),
@@ -3072,18 +3193,18 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(145, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(151, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(146, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(152, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    147,
+    153,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(148, false)
+    state.mayHaveForgotten = x.wrote(154, false)
   }
-  state.roleReports = x.wrote(149, emptyMap<NodeId, RoleReport>())
+  state.roleReports = x.wrote(155, emptyMap<NodeId, RoleReport>())
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
 
@@ -3091,14 +3212,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(150, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(156, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(151, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(152, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(157, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(158, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3115,14 +3236,24 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
   return size(holders) === 0
 }
 
-/** spec/cluster/controller/plan-digests.mu:26 */
-function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>): void {
+/**
+ * The fallback must differ from a plan with the same steps, because the members would go on differently. A marker sees to that.
+ * (spec/cluster/controller/plan-digests.mu:27)
+ */
+function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(153, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
-  const digest = digestOfPlan(mapValues(planned, s => DigestedStep$({ command: s.deed, after: s.after })))
+  if (!x.asked(159, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  let compared: SortedMap<number, DigestedStep> = mapValues(
+    planned,
+    s => DigestedStep$({ command: s.deed, after: s.after }),
+  )
+  if (x.asked(160, isFallback)) {
+    compared = put(compared, -1, DigestedStep$({ command: Passes$({ kind: 'Passes' }), after: emptySet<number>() }))
+  }
+  const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    154,
+    161,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -3132,25 +3263,107 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>): void {
   x.emit(Announce$({ kind: 'Announce', word: PlanDigest$({ kind: 'PlanDigest', ring: state.ring, digest }) }))
 }
 
-/** spec/cluster/controller/plan-digests.mu:33 */
+/** spec/cluster/controller/plan-digests.mu:36 */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(155, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(156, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(162, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(163, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      157,
+      164,
       put(
         state.expectedDigests,
         from2,
-        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:36:37'), 1),
+        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:39:37'), 1),
       ),
     )
   } else {
-    state.dissenter = x.wrote(158, from2)
+    state.dissenter = x.wrote(165, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, 1000)
   }
+}
+
+/** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:26) */
+function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
+  const { config, self, state } = x
+  if (x.asked(166, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(167, false)
+    return planTransition(input2)
+  }
+  if (x.asked(168, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+    return null
+  }
+  const it = $attempt<PlanOutcome>(
+    () => Computed$({ kind: 'Computed', plan: planTransition(input2) }),
+    { variant: 'Thrown', field: 'error' },
+  )
+  if (it.kind === 'Thrown') {
+    const { error } = it
+    state.planFailed = x.wrote(169, true)
+    x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
+  } else {
+    const { plan } = it
+    if (x.asked(170, state.planFailed && has(state.unableToPlan, self))) {
+      x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
+    }
+    state.planFailed = x.wrote(171, false)
+    if (x.asked(172, size(state.unableToPlan) === 0)) {
+      return plan
+    }
+  }
+  return null
+}
+
+/** spec/cluster/controller/failed-plans.mu:46 */
+function reportIfUnableToPlan(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(173, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
+    x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
+  }
+}
+
+/** spec/cluster/controller/failed-plans.mu:52 */
+function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
+  const { state } = x
+  state.unableToPlan = x.wrote(
+    174,
+    able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
+  )
+  if (x.asked(175, state.phase === 'Acting')) {
+    abortTransition(x, 'a member can plan again')
+  }
+}
+
+/** spec/cluster/controller/failed-plans.mu:57 */
+function beginFallback(x: ControllerWork, input2: PlanInput): void {
+  const { state } = x
+  beginSteps(x, fallbackSteps(input2), true)
+  state.exposed = x.wrote(176, size(state.doubted) !== 0)
+  state.vacant = x.wrote(
+    177,
+    mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
+  )
+  state.routes = x.wrote(178, emptyMap<number, Route>())
+  state.lasting = x.wrote(179, emptySet<number>())
+  state.delays = x.wrote(180, emptyMap<number, number>())
+  state.nextExpiry = x.wrote(181, null)
+  rearrange(x, List.of<Replan>())
+  state.partial = x.wrote(182, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
+  state.barred = x.wrote(
+    183,
+    given(
+      place(x),
+      it =>
+        it === null
+          ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
+          : barredWithoutPlan(state.replica.cluster.cib, it),
+    ),
+  )
+  x.emit(FallbackBegun$({
+    kind: 'FallbackBegun',
+    fenced: setOf<NodeId>(keepKeys(state.steps, state.index.fences).values.map(s2 => nodeAt(x, hostOf(s2) ?? 0))),
+  }))
 }
 
 /**
@@ -3159,9 +3372,9 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(159, true)
-  state.onlyNotified = x.wrote(160, false)
-  state.restarting = x.wrote(161, emptySet<number>())
+  state.stale = x.wrote(184, true)
+  state.onlyNotified = x.wrote(185, false)
+  state.restarting = x.wrote(186, emptySet<number>())
 }
 
 /**
@@ -3171,7 +3384,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    162,
+    187,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:49:28'),
@@ -3180,16 +3393,16 @@ function afterEvent(x: ControllerWork): void {
   )
   advance(x)
   if (x.asked(
-    163,
+    188,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(164, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(189, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(165, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(190, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3199,7 +3412,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(166, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(191, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -3211,34 +3424,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(167, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(192, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(168, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(169, state.stale)) {
+  if (!x.asked(193, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(194, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(170, !state.held)) return // satellites have yet to report
-  if (!x.asked(171, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(172, state.stale && !underWay(x))) {
+  if (!x.asked(195, !state.held)) return // satellites have yet to report
+  if (!x.asked(196, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(197, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(173, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(198, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(174, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(199, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:88:5')
     computeTransition(x)
   }
-  if (x.asked(175, state.stale)) {
-    state.due = x.wrote(176, emptySet<number>())
-    state.backlog = x.wrote(177, emptyMap<number, List<number>>())
+  if (x.asked(200, state.stale)) {
+    state.due = x.wrote(201, emptySet<number>())
+    state.backlog = x.wrote(202, emptyMap<number, List<number>>())
   }
-  if (!x.asked(178, !state.stale)) return // actions are in flight
+  if (!x.asked(203, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(179, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(204, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:96:5')
     for (const id of next.items) {
       admit(x, id)
@@ -3246,9 +3459,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(180, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(205, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(181, size(absent) >= size(state.members))) {
+    if (x.asked(206, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3276,9 +3489,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(182, emptySet<number>())
+  state.due = x.wrote(207, emptySet<number>())
   if (x.asked(
-    183,
+    208,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -3296,8 +3509,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(184, isFull(x, h))) {
-        state.backlog = x.wrote(185, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(209, isFull(x, h))) {
+        state.backlog = x.wrote(210, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3313,10 +3526,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:139:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:54'))
-  for (let turn = 0; x.asked(186, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(211, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:140:5')
     if (x.asked(
-      187,
+      212,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:10')) &&
         !valueAt(
           state.steps,
@@ -3329,7 +3542,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    188,
+    213,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -3341,21 +3554,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      189,
+      214,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(190, false)
+      state.onlyNotified = x.wrote(215, false)
     }
-    state.due = x.wrote(191, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(216, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      192,
+      217,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:155:39')),
     )
-    state.steps = x.wrote(193, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(218, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -3364,7 +3577,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:168)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(194, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(219, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:169:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -3400,10 +3613,10 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(195, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(196, requests)
-  if (x.asked(197, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(198, false)
+  if (!x.asked(220, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(221, requests)
+  if (x.asked(222, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(223, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -3412,60 +3625,72 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
 function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
-  const plan = planTransition(input2)
-  if (x.asked(199, plan.begins)) {
-    state.memory = x.wrote(200, input2.memory)
-    beginTransition(x, plan, input2.urgent || plan.bypassesFencing)
-  } else {
-    for (const s of plan.steps.values) {
-      const it = s.deed
-      if (it.kind === 'Forgives') {
-        const { host: h, name: name2 } = it
-        clearFailCount(x, h, name2)
-      } else {}
-    }
+  const planned = tryToPlan(x, input2)
+  if (x.asked(224, planned === null)) {
+    beginFallback(x, input2)
   }
+  if (!x.asked(225, planned !== null)) return // a member cannot plan
+  if (planned !== null) {
+    if (x.asked(226, planned.begins)) {
+      state.memory = x.wrote(227, input2.memory)
+      beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
+    } else {
+      for (const s of planned.steps.values) {
+        const it = s.deed
+        if (it.kind === 'Forgives') {
+          const { host: h, name: name2 } = it
+          clearFailCount(x, h, name2)
+        } else {}
+      }
+    }
+  } else {}
 }
 
-/** spec/cluster/controller/transition.mu:236 */
+/** spec/cluster/controller/transition.mu:238 */
+function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
+  const { state } = x
+  sendDigest(x, planned, isFallback)
+  state.stale = x.wrote(228, false)
+  state.restarting = x.wrote(229, emptySet<number>())
+  state.refusals = x.wrote(230, List.of<RefusedAction>())
+  state.steps = x.wrote(231, planned)
+  state.index = x.wrote(232, indexOf(state.steps))
+  state.due = x.wrote(233, keysOf(state.steps))
+  state.backlog = x.wrote(234, emptyMap<number, List<number>>())
+}
+
+/** spec/cluster/controller/transition.mu:249 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
-  sendDigest(x, plan.steps)
-  state.stale = x.wrote(201, false)
-  state.restarting = x.wrote(202, emptySet<number>())
-  state.refusals = x.wrote(203, List.of<RefusedAction>())
-  state.steps = x.wrote(204, plan.steps)
-  state.index = x.wrote(205, indexOf(state.steps))
-  state.due = x.wrote(206, keysOf(state.steps))
-  state.backlog = x.wrote(207, emptyMap<number, List<number>>())
-  state.doubted = x.wrote(208, plan.doubted)
-  state.exposed = x.wrote(209, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(210, routesOf(state.steps, work))
-  state.lasting = x.wrote(211, unabortable(state.steps, work))
+  beginSteps(x, plan.steps, false)
+  state.doubted = x.wrote(235, plan.doubted)
+  state.exposed = x.wrote(236, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(237, routesOf(state.steps, work))
+  state.lasting = x.wrote(238, unabortable(state.steps, work))
   state.delays = x.wrote(
-    212,
+    239,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(213, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(214, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:253:10'))) {
+    state.vacant = x.wrote(240, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
+    if (x.asked(241, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(215, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(242, put(state.vacant, ticket, result))
     }
-    if (x.asked(216, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:254:10') && !done2)) {
+    if (x.asked(243, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:260:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(217, plan.notifiesOnce)
-  state.locks = x.wrote(218, plan.locks)
-  if (x.asked(219, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(244, plan.notifiesOnce)
+  state.locks = x.wrote(245, plan.locks)
+  if (x.asked(246, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(220, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(247, nextExpiryIn(work))
   state.barred = x.wrote(
-    221,
+    248,
     given(
       place(x),
       it =>
@@ -3473,7 +3698,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(222, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(249, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -3486,77 +3711,77 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:292)
+ * (spec/cluster/controller/transition.mu:304)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(223, admitted)) return // the gate has refused it
+  if (!x.asked(250, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:297:45').action
-  if (x.asked(224, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(225, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:309:45').action
+  if (x.asked(251, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(252, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(226, has(state.remotes, h))) {
+  if (x.asked(253, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(227, route !== null)) {
-    state.doubted = x.wrote(228, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(254, route !== null)) {
+    state.doubted = x.wrote(255, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(229, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(256, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        230,
+        257,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:307:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:319:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(231, h === place(x))) return // another node runs it
-  state.own = x.wrote(232, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(233, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(258, h === place(x))) return // another node runs it
+  state.own = x.wrote(259, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(260, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:318)
+ * (spec/cluster/controller/transition.mu:330)
  */
 function fire(x: ControllerWork, id: number): void {
   const { self, state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:319:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:331:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:321:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:333:59'))
         : false,
   )
-  if (x.asked(234, hostOf(step) === null || unreachable)) {
+  if (x.asked(261, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(235, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(262, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      236,
+      263,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:328:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:340:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(237, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(264, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3574,8 +3799,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h3, job: job2 } = it2
       setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
       commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(238, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(239, withoutMonitor(state.own, job2))
+      if (!x.asked(265, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(266, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -3589,11 +3814,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h5, name: name3 } = it2
       const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(240, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(267, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(241, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(268, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          242,
+          269,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -3608,8 +3833,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
-      if (x.asked(243, state.exposed)) {
-        if (x.asked(244, h6 === place(x))) {
+      if (x.asked(270, state.exposed)) {
+        if (x.asked(271, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3619,23 +3844,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h7 } = it2
       state.replica = x.wrote(
-        245,
+        272,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h7,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:362:52')),
-                'spec/cluster/controller/transition.mu:362:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:374:52')),
+                'spec/cluster/controller/transition.mu:374:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(246, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(247, true)
+      if (!x.asked(273, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(274, true)
       x.emit(Departing$({
         kind: 'Departing',
         vacant: size(activeIn(state.own)) === 0 &&
@@ -3652,41 +3877,41 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:373 */
+/** spec/cluster/controller/transition.mu:385 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(248, host === place(x))) {
-    state.own = x.wrote(249, withFailuresCleared(state.own, name2))
+  if (x.asked(275, host === place(x))) {
+    state.own = x.wrote(276, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:378 */
+/** spec/cluster/controller/transition.mu:390 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(250, host === place(x))) {
-    state.own = x.wrote(251, withoutHistory(state.own, name2))
+  if (x.asked(277, host === place(x))) {
+    state.own = x.wrote(278, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:386)
+ * (spec/cluster/controller/transition.mu:398)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(252, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(279, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(253, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(280, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -3699,53 +3924,55 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:190) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:193) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:192) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:195) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:194)
+ * (spec/cluster/controller.mu:197)
  */
-function idle({ state }: ControllerReading): boolean {
+function idle(x: ControllerReading): boolean {
+  const { state } = x
   return state.phase === 'Acting' &&
     !state.stale &&
     !state.partial &&
+    !lacksPlan(x) &&
     !state.waits &&
     !state.held &&
     size(state.unheard) === 0 &&
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:203) */
+/** The cluster properties. (spec/cluster/controller.mu:207) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:205) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:209) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:207 */
+/** spec/cluster/controller.mu:211 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
-/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:142) */
+/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:144) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
   return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:188)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:190)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -3757,9 +3984,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:304) */
+/** A host's history in the replica. (spec/cluster/controller.mu:311) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '304:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '311:58'))
 }
 
 /**
@@ -3781,15 +4008,15 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
 
 /**
  * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
- * (spec/cluster/controller/requests.mu:142)
+ * (spec/cluster/controller/requests.mu:144)
  */
 function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolean {
   const { state } = x
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:145:24'),
-    'spec/cluster/controller/requests.mu:145:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:147:24'),
+    'spec/cluster/controller/requests.mu:147:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -3809,35 +4036,53 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
   )
 }
 
-/** The `shutdown-escalation` property. (spec/cluster/controller/shutdown.mu:14) */
+/**
+ * The `shutdown-escalation` property. A value that leaves no time for a stop counts as the default.
+ * (spec/cluster/controller/shutdown.mu:14)
+ */
 function patience(x: ControllerReading): number {
-  return int(
-    durationValue(settings(x), 'shutdown-escalation', 1200000) * 1,
-    'spec/cluster/controller/shutdown.mu:14:29',
-  )
+  const given2 = durationValue(settings(x), 'shutdown-escalation', 0)
+  return given2 > 0 ? int(given2 * 1, 'spec/cluster/controller/shutdown.mu:16:30') : 1200000
 }
 
-/** spec/cluster/controller/time.mu:37 */
+/** spec/cluster/controller/time.mu:41 */
 function senior({ self, state }: ControllerReading): NodeId {
   return first(
     new List<NodeId>(
       sortBy(
         keysOf(state.reports).items,
-        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:37:58').since, n],
+        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:41:58').since, n],
       ),
     ),
   ) ??
     self
 }
 
-/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu:39) */
+/**
+ * Whether a node's clock can advance the cluster's time. In earlier releases any node's could.
+ * (spec/cluster/controller/time.mu:43)
+ */
+function keepsTime(x: ControllerReading, node: NodeId): boolean {
+  const { state } = x
+  return state.ringProtocol < seniorClockProtocol || node === senior(x)
+}
+
+/** spec/cluster/controller/time.mu:44 */
+function sendsTicks(x: ControllerReading): boolean {
+  const { self, state } = x
+  return state.ringProtocol < seniorClockProtocol
+    ? first(state.members) === self
+    : state.phase === 'Acting' && self === senior(x)
+}
+
+/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu:47) */
 function atClusterTime({ state }: ControllerReading, cib: Cib): Cib {
   return evaluatedAt(cib, state.time ?? timeOfCompilation)
 }
 
 /**
  * As in Pacemaker, the transition is completed first. Otherwise a short timeout would withdraw the fencing after every failed stop.
- * (spec/cluster/controller/time.mu:101)
+ * (spec/cluster/controller/time.mu:110)
  */
 function isExpiryDue(x: ControllerReading, now: number): boolean {
   const { state } = x
@@ -3846,13 +4091,13 @@ function isExpiryDue(x: ControllerReading, now: number): boolean {
 
 /**
  * Dates a failure no earlier than the cluster's time. If its node's clock is behind, it would otherwise expire before any recovery.
- * (spec/cluster/controller/time.mu:104)
+ * (spec/cluster/controller/time.mu:113)
  */
 function notBackdated({ state }: ControllerReading, job: Job, ending: Ending): Ending {
   return failed(job, ending) ? alter(ending, { at: Math.max(ending.at, state.replica.cluster.cib.now) }) : ending
 }
 
-/** spec/cluster/controller/time.mu:120 */
+/** spec/cluster/controller/time.mu:156 */
 function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId): boolean {
   return cleanupEndsLock(cleanup.refresh, cleanup.node === null ? null : cleanup.node === node, has(online(x), node))
 }
@@ -3907,6 +4152,11 @@ function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet
         started,
       )
     : emptySet<NodeId>()
+}
+
+/** spec/cluster/controller/failed-plans.mu:23 */
+function lacksPlan({ state }: ControllerReading): boolean {
+  return state.planFailed || size(state.unableToPlan) !== 0
 }
 
 /**
@@ -3991,16 +4241,25 @@ function planInput(x: ControllerReading): PlanInput {
   })
 }
 
-/** spec/cluster/controller/transition.mu:275 */
+/**
+ * A timeout that is not positive counts as that of an operation without one.
+ * (spec/cluster/controller/transition.mu:282)
+ */
+function fencingTimeout(x: ControllerReading): number {
+  const given2 = durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000))
+  return given2 > 0 ? given2 : defaultOperationTimeout
+}
+
+/** spec/cluster/controller/transition.mu:287 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:277:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:289:13').name,
     action,
-    timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
+    timeout: fencingTimeout(x),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:280:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:292:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -4012,7 +4271,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:286)
+ * (spec/cluster/controller/transition.mu:298)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -4032,6 +4291,7 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'window', shape: { kind: 'int' }, optional: true },
     { name: 'comparesPlans', shape: { kind: 'bool' }, optional: true },
     { name: 'carriesRoles', shape: { kind: 'bool' }, optional: true },
+    { name: 'survivesFailedPlans', shape: { kind: 'bool' }, optional: true },
     { name: 'takesProposals', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
@@ -4040,6 +4300,7 @@ const settingsOfController: Settings<ControllerConfig> = {
     window: () => 128,
     comparesPlans: () => false,
     carriesRoles: () => false,
+    survivesFailedPlans: () => false,
     takesProposals: () => false,
   },
   requires: [],
@@ -4052,55 +4313,55 @@ const sites: readonly Site[] = [
   /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 40, column: 5, text: 'carried := {}', field: 'carried' },
   /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
   /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 42, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 6 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'not config.carriesRoles' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 34, text: 'roles := {}', field: 'roles' },
-  /* 8 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 5, text: 'survived := false', field: 'survived' },
-  /* 12 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 83, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 105, column: 8, text: 'doubted != {}' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 117, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 118, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 10, text: 'n == self' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 12, text: 'n == self' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'become Acting', field: 'phase' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'tracksSurvivors()' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'n in members' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 169, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 170, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 178, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 8, text: 'awaitingNodes' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 200, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 201, column: 8, text: 'quorum()' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 202, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 203, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 51 */ { kind: 'assign', file, line: 307, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 32, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 7 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 44, column: 8, text: 'not config.carriesRoles' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 44, column: 34, text: 'roles := {}', field: 'roles' },
+  /* 9 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'survived := false', field: 'survived' },
+  /* 13 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 77, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 80, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 82, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 106, column: 8, text: 'doubted != {}' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 120, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 10, text: 'n == self' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 12, text: 'n == self' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'become Acting', field: 'phase' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 8, text: 'tracksSurvivors()' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 10, text: 'n in members' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 170, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 177, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 8, text: 'awaitingNodes' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 202, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 203, column: 8, text: 'quorum()' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 205, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 206, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 52 */ { kind: 'assign', file, line: 314, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
   /* 56 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 47, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
   /* 57 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 14, text: 'from == self' },
@@ -4125,291 +4386,320 @@ const sites: readonly Site[] = [
   /* 76 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 77 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 59, column: 8, text: 'self in nodes' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 59, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 80, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 81, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 115, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 116, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 123, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 135, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 153, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 154, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 163, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 169, column: 17, text: 'n in keys(reports)' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 174, column: 8, text: 'given.hosts != before.hosts' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 175, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 176, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 179, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 180, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'self in nodes' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 61, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 117, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 137, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 171, column: 17, text: 'n in keys(reports)' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 176, column: 8, text: 'given.hosts != before.hosts' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 177, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
   /* 98 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
   /* 101 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 42, column: 8, text: 'host in remotes' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 44, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 50, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 51, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 61, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 62, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'self == senior()' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 91, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 92, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 95, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 110, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 111, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 117, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 124 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
-  /* 134 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 150 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 27, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 29, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 36, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 167 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 174 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 179 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 184 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 186 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 194 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
-  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'plan.begins' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'steps := plan.steps', field: 'steps' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 10, text: 'vacant[ticket]' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 10, text: 'vacant[ticket] and not done' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 265, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 295, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 298, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 8, text: 'h in remotes' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'route != None' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 307, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 324, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 326, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 328, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 337, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 338, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 348, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 351, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 352, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 243 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 357, column: 29, text: 'exposed' },
-  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 357, column: 43, text: 'Some(h) == place()' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 362, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 364, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 365, column: 9, text: 'released := true', field: 'released' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 376, column: 8, text: 'Some(host) == place()' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 376, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 381, column: 8, text: 'Some(host) == place()' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 381, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 388, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 253 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 390, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 254 */ { kind: 'assign', file, line: 211, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 255 */ { kind: 'assign', file, line: 212, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 256 */ { kind: 'assign', file, line: 214, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'members := {}', field: 'members' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'members := all', field: 'members' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 50, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 8, text: 'not established' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 266 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 147, column: 8, text: 'self in keys(reports)' },
-  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 212, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 270 */ { kind: 'where', file, line: 221, column: 41, text: 'theirs == ring and from in members' },
-  /* 271 */ { kind: 'assign', file, line: 222, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 272 */ { kind: 'if', file, line: 223, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 273 */ { kind: 'if', file, line: 224, column: 12, text: 'members subset keys(reports)' },
-  /* 274 */ { kind: 'where', file, line: 226, column: 44, text: 'theirs == ring' },
-  /* 275 */ { kind: 'assign', file, line: 226, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 276 */ { kind: 'where', file, line: 227, column: 34, text: 'theirs == ring' },
-  /* 277 */ { kind: 'assign', file, line: 227, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 278 */ { kind: 'where', file, line: 228, column: 40, text: 'theirs == ring' },
-  /* 279 */ { kind: 'assign', file, line: 228, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 280 */ { kind: 'where', file, line: 229, column: 40, text: 'theirs == ring' },
-  /* 281 */ { kind: 'assign', file, line: 229, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 282 */ { kind: 'where', file, line: 230, column: 28, text: 'from in keys(reports)' },
-  /* 283 */ { kind: 'assign', file, line: 230, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 284 */ { kind: 'where', file, line: 231, column: 42, text: 'from in keys(reports)' },
-  /* 285 */ { kind: 'assign', file, line: 231, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 286 */ { kind: 'where', file, line: 236, column: 35, text: 'done and from in keys(reports)' },
-  /* 287 */ { kind: 'assign', file, line: 237, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 288 */ { kind: 'if', file, line: 238, column: 12, text: 'from in roleReports and node != from' },
-  /* 289 */ { kind: 'assign', file, line: 239, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 290 */ { kind: 'if', file, line: 241, column: 12, text: 'from == self' },
-  /* 291 */ { kind: 'assign', file, line: 241, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 292 */ { kind: 'where', file, line: 243, column: 42, text: 'theirs == ring' },
-  /* 293 */ { kind: 'where', file, line: 244, column: 42, text: 'theirs == ring' },
-  /* 294 */ { kind: 'if', file, line: 244, column: 63, text: 'fencer == self' },
-  /* 295 */ { kind: 'where', file, line: 247, column: 30, text: 'from in keys(reports)' },
-  /* 296 */ { kind: 'where', file, line: 257, column: 35, text: 'done' },
-  /* 297 */ { kind: 'where', file, line: 258, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 298 */ { kind: 'assign', file, line: 259, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 299 */ { kind: 'where', file, line: 262, column: 34, text: 'done' },
-  /* 300 */ { kind: 'where', file, line: 263, column: 28, text: 'not unfencingFailed' },
-  /* 301 */ { kind: 'assign', file, line: 264, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 302 */ { kind: 'where', file, line: 268, column: 28, text: 'from in keys(reports)' },
-  /* 303 */ { kind: 'assign', file, line: 269, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 304 */ { kind: 'where', file, line: 272, column: 42, text: 'theirs == ring' },
-  /* 305 */ { kind: 'where', file, line: 273, column: 42, text: 'theirs == ring' },
-  /* 306 */ { kind: 'if', file, line: 273, column: 63, text: 'fencer == self' },
-  /* 307 */ { kind: 'where', file, line: 276, column: 30, text: 'from in keys(reports)' },
-  /* 308 */ { kind: 'if', file, line: 278, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
-  /* 309 */ { kind: 'assign', file, line: 280, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 310 */ { kind: 'assign', file, line: 282, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 311 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
-  /* 312 */ { kind: 'where', file, line: 286, column: 40, text: 'theirs == ring' },
-  /* 313 */ { kind: 'assign', file, line: 295, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 314 */ { kind: 'assign', file, line: 296, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 320 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 323 */ { kind: 'when', file, line: 316, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 324 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 325 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node not in online()' },
-  /* 326 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 327 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 328 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 36, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'phase == Acting' },
-  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 92, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 335 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 101, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 336 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 338 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 339 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 341 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 342 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 344 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 346 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 347 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 349 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 350 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 351 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 352 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 353 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 70, column: 8, text: 'phase == Acting' },
-  /* 354 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 74, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 355 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 356 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 81, column: 8, text: 'isExpiryDue(reading.utc)' },
-  /* 357 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 83, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 358 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 359 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 361 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 46, column: 8, text: 'dissenter != None' },
-  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
+  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
+  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 123 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 125 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
+  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
+  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
+  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 199 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 204 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
+  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 209 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 211 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 219 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
+  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'planned == None' },
+  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'plan.begins' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket]' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'vacant[ticket] and not done' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 250 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 258 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 364, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 270 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 369, column: 29, text: 'exposed' },
+  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 369, column: 43, text: 'Some(h) == place()' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 273 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 376, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'released := true', field: 'released' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 388, column: 8, text: 'Some(host) == place()' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 388, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 280 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 281 */ { kind: 'assign', file, line: 215, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 282 */ { kind: 'assign', file, line: 216, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 283 */ { kind: 'assign', file, line: 218, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'members := {}', field: 'members' },
+  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'members := all', field: 'members' },
+  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 51, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 8, text: 'not established' },
+  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 147, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'self in keys(reports)' },
+  /* 296 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 297 */ { kind: 'where', file, line: 225, column: 41, text: 'theirs == ring and from in members' },
+  /* 298 */ { kind: 'assign', file, line: 226, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 299 */ { kind: 'if', file, line: 227, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 300 */ { kind: 'if', file, line: 228, column: 12, text: 'members subset keys(reports)' },
+  /* 301 */ { kind: 'where', file, line: 230, column: 44, text: 'theirs == ring' },
+  /* 302 */ { kind: 'assign', file, line: 230, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 303 */ { kind: 'where', file, line: 231, column: 34, text: 'theirs == ring' },
+  /* 304 */ { kind: 'assign', file, line: 231, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 305 */ { kind: 'where', file, line: 232, column: 40, text: 'theirs == ring' },
+  /* 306 */ { kind: 'assign', file, line: 232, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 307 */ { kind: 'where', file, line: 233, column: 35, text: 'theirs == ring' },
+  /* 308 */ { kind: 'where', file, line: 234, column: 40, text: 'theirs == ring' },
+  /* 309 */ { kind: 'assign', file, line: 234, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 310 */ { kind: 'where', file, line: 235, column: 28, text: 'from in keys(reports)' },
+  /* 311 */ { kind: 'assign', file, line: 235, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 312 */ { kind: 'where', file, line: 236, column: 42, text: 'from in keys(reports)' },
+  /* 313 */ { kind: 'assign', file, line: 236, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 314 */ { kind: 'where', file, line: 241, column: 35, text: 'done and from in keys(reports)' },
+  /* 315 */ { kind: 'assign', file, line: 242, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 316 */ { kind: 'if', file, line: 243, column: 12, text: 'from in roleReports and node != from' },
+  /* 317 */ { kind: 'assign', file, line: 244, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 318 */ { kind: 'if', file, line: 246, column: 12, text: 'from == self' },
+  /* 319 */ { kind: 'assign', file, line: 246, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 320 */ { kind: 'where', file, line: 248, column: 42, text: 'theirs == ring' },
+  /* 321 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
+  /* 322 */ { kind: 'if', file, line: 249, column: 63, text: 'fencer == self' },
+  /* 323 */ { kind: 'where', file, line: 252, column: 30, text: 'from in keys(reports)' },
+  /* 324 */ { kind: 'where', file, line: 262, column: 35, text: 'done' },
+  /* 325 */ { kind: 'where', file, line: 263, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 326 */ { kind: 'assign', file, line: 264, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 327 */ { kind: 'where', file, line: 267, column: 34, text: 'done' },
+  /* 328 */ { kind: 'where', file, line: 268, column: 28, text: 'not unfencingFailed' },
+  /* 329 */ { kind: 'assign', file, line: 269, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 330 */ { kind: 'where', file, line: 273, column: 28, text: 'from in keys(reports)' },
+  /* 331 */ { kind: 'assign', file, line: 274, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 332 */ { kind: 'where', file, line: 277, column: 42, text: 'theirs == ring' },
+  /* 333 */ { kind: 'where', file, line: 278, column: 42, text: 'theirs == ring' },
+  /* 334 */ { kind: 'if', file, line: 278, column: 63, text: 'fencer == self' },
+  /* 335 */ { kind: 'where', file, line: 281, column: 30, text: 'from in keys(reports)' },
+  /* 336 */ { kind: 'if', file, line: 283, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 337 */ { kind: 'assign', file, line: 285, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 338 */ { kind: 'assign', file, line: 288, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 339 */ { kind: 'where', file, line: 290, column: 42, text: 'theirs == ring' },
+  /* 340 */ { kind: 'where', file, line: 291, column: 35, text: 'theirs == ring' },
+  /* 341 */ { kind: 'where', file, line: 293, column: 40, text: 'theirs == ring' },
+  /* 342 */ { kind: 'assign', file, line: 302, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 343 */ { kind: 'assign', file, line: 303, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 344 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 346 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 349 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 352 */ { kind: 'when', file, line: 323, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 353 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 354 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
+  /* 355 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 356 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
+  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 363 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 365 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 368 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 375 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 376 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
+  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 379 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
+  /* 381 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 382 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 383 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 384 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 385 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 386 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 387 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 388 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 390 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
+  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4499,6 +4789,12 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'awaitingTime', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'nextExpiry', shape: { kind: 'option', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
     {
+      name: 'postdated',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: { kind: 'int' }, of: { kind: 'int' } } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    {
       name: 'pausedPromotions',
       shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } },
       durable: false,
@@ -4522,13 +4818,15 @@ const rules: Rules<ControllerConfig, ControllerState> = {
       phases: ['Acting'],
     },
     { name: 'dissenter', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
+    { name: 'planFailed', shape: { kind: 'bool' }, durable: false },
+    { name: 'unableToPlan', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:75 */
+/** spec/cluster/controller.mu:76 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -4576,6 +4874,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | ConfirmationDecided
     | TicketHeldBack
     | PlansDiffer
+    | PlanFailed
+    | FallbackBegun
     | RemotesSettled
     | RosterIs
     | FencingNeeded
@@ -4595,7 +4895,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '36b97564afbd50b651393e93e90b510b9e69d2c62fb07298588c3b542d50d6ad',
+  hash: '36f9272315561c16abfc48e5458687d160a012b6b50016c1ee1af378febaa789',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -4657,6 +4957,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ConfirmationDecidedShape,
     TicketHeldBackShape,
     PlansDifferShape,
+    PlanFailedShape,
+    FallbackBegunShape,
     RemotesSettledShape,
     RosterIsShape,
     FencingNeededShape,

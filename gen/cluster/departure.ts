@@ -21,7 +21,7 @@ import { type Work_, promoted, started } from '../policy/state.ts'
  */
 
 const file = 'spec/cluster/departure.mu'
-const { itemAt } = partialOps(file)
+const { $attempt, itemAt } = partialOps(file)
 
 /**
  * `activeHere`: tickets with resources that may be active on this machine. `activeElsewhere`: tickets with resources that may be active
@@ -63,7 +63,7 @@ export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>)
   if (size(dependencies(cib)) === 0) {
     return departure
   }
-  const work = runScheduler(cib).work
+  const work = $attempt<Work_>(() => runScheduler(cib).work)
   for (const t of dependencies(cib).items) {
     const names = dependents(cib, t)
     if (meets(names, unprobed) || mayHave(itemAt(cib.nodes, host, '25:40'), names)) {
@@ -110,7 +110,9 @@ export function withRememberedRoles(
   return departure2
 }
 
-/** spec/cluster/departure.mu:51 */
-export function stopsOnLoss(work: Work_, t: Ticket, names: SortedSet<string>): boolean {
-  return t.loss !== 'freeze' && !work.resources.items.some(r => has(names, r.name) && (!r.managed || r.blocked))
+/** If the scheduler has failed, no stop is relied on. (spec/cluster/departure.mu:52) */
+export function stopsOnLoss(scheduled: Work_ | null, t: Ticket, names: SortedSet<string>): boolean {
+  if (scheduled !== null) return t.loss !== 'freeze' &&
+    !scheduled.resources.items.some(r => has(names, r.name) && (!r.managed || r.blocked))
+  return false
 }

@@ -58,6 +58,8 @@ import {
   type Cluster,
   type Execute,
   ExecuteShape,
+  type FallbackBegun,
+  FallbackBegunShape,
   type FencingOrdered,
   FencingOrderedShape,
   type Place,
@@ -533,6 +535,7 @@ function react(name: string): Reaction<NoNeedlessDisruptionWork> {
     .with('Regular', () => (x, { body, at }) => onRegular(x, body as Regular, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
+    .with('FallbackBegun', () => (x, { body, at }) => onFallbackBegun(x, body as FallbackBegun, at))
     .with('Execute', () => (x, { body, at }) => onExecute(x, body as Execute, at))
     .with('ContactLost', () => (x, { body, at }) => onContactLost(x, body as ContactLost, at))
     .with('ContactRestored', () => (x, { at }) => onContactRestored(x, at))
@@ -641,30 +644,37 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
   suspect(x, without(valueAt(state.reviews, node, '248:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:250 */
+/** Without a schedule, there is nothing to compare the steps with. (spec/cluster/disruptions.mu:251) */
+function onFallbackBegun(x: NoNeedlessDisruptionWork, { fenced }: FallbackBegun, node: NodeId): void {
+  const { state } = x
+  state.reviews = x.wrote(15, dropKeys(state.reviews, setOf<NodeId>([node])))
+  suspect(x, fenced)
+}
+
+/** spec/cluster/disruptions.mu:255 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
-  if (!x.asked(15, disruptionBy(node, job) !== null)) return x.refuse(15) // the action interrupts nothing
+  if (!x.asked(16, disruptionBy(node, job) !== null)) return x.refuse(16) // the action interrupts nothing
   const action = disruptionBy(node, job)
   if (action !== null) {
-    if (!x.asked(16, has(state.reviews, node))) return x.refuse(16) // the action interrupts nothing
-    if (!x.asked(17, get(state.truth, node) !== null)) return x.refuse(17) // nothing is known to run on the machine
+    if (!x.asked(17, has(state.reviews, node))) return x.refuse(17) // the action interrupts nothing
+    if (!x.asked(18, get(state.truth, node) !== null)) return x.refuse(18) // nothing is known to run on the machine
     const conditions = get(state.truth, node)
     if (conditions !== null) {
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(18, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '256:57').needless, action))
+      x.assert(19, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '261:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:263 */
+/** spec/cluster/disruptions.mu:268 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
   state.calls = x.wrote(
-    19,
+    20,
     mapValues(
       state.calls,
       targets => merge(
@@ -675,44 +685,44 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:267 */
+/** spec/cluster/disruptions.mu:272 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
-  state.suspects = x.wrote(20, emptySet<NodeId>())
-  state.rebooted = x.wrote(21, emptySet<NodeId>())
+  state.suspects = x.wrote(21, emptySet<NodeId>())
+  state.rebooted = x.wrote(22, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:271 */
+/** spec/cluster/disruptions.mu:276 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** spec/cluster/disruptions.mu:272 */
+/** spec/cluster/disruptions.mu:277 */
 function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }: FencingWanted, node: NodeId): void {
   const { state } = x
   state.unfencing = x.wrote(
-    22,
+    23,
     request.action === 'on'
       ? union(state.unfencing, setOf<NodeId>([target]))
       : without(state.unfencing, setOf<NodeId>([target])),
   )
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:276) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:281) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
-  if (!x.asked(23, !has(state.unfencing, target))) return x.refuse(23) // unfencing disturbs nothing
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '278:49').rightlyFenced, target)
-  x.assert(24, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
-  x.assert(25, 'fencedOnce', rightly || !has(state.rebooted, target))
+  if (!x.asked(24, !has(state.unfencing, target))) return x.refuse(24) // unfencing disturbs nothing
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '283:49').rightlyFenced, target)
+  x.assert(25, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
+  x.assert(26, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:282 */
+/** spec/cluster/disruptions.mu:287 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
-  if (x.asked(26, action === 'reboot')) {
+  if (x.asked(27, action === 'reboot')) {
     state.calls = x.wrote(
-      27,
+      28,
       put(
         state.calls,
         node,
@@ -722,19 +732,19 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:285 */
+/** spec/cluster/disruptions.mu:290 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
-  if (!x.asked(28, get(state.calls, node) !== null)) return x.refuse(28) // the call was no reboot
+  if (!x.asked(29, get(state.calls, node) !== null)) return x.refuse(29) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
-    if (!x.asked(29, has(targets, target))) return x.refuse(29) // the call was no reboot
-    if (x.asked(30, done2 && valueAt(targets, target, '287:17'))) {
-      state.suspects = x.wrote(31, without(state.suspects, setOf<NodeId>([target])))
-      state.rebooted = x.wrote(32, union(state.rebooted, setOf<NodeId>([target])))
+    if (!x.asked(30, has(targets, target))) return x.refuse(30) // the call was no reboot
+    if (x.asked(31, done2 && valueAt(targets, target, '292:17'))) {
+      state.suspects = x.wrote(32, without(state.suspects, setOf<NodeId>([target])))
+      state.rebooted = x.wrote(33, union(state.rebooted, setOf<NodeId>([target])))
     }
     state.calls = x.wrote(
-      33,
+      34,
       size(targets) === 1
         ? dropKeys(state.calls, setOf<NodeId>([node]))
         : merge(
@@ -745,7 +755,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:259 */
+/** spec/cluster/disruptions.mu:264 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -759,8 +769,8 @@ const settings: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 260, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 261, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 0 */ { kind: 'assign', file, line: 265, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 266, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
   /* 2 */ { kind: 'assign', file, line: 214, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
   /* 3 */ { kind: 'assign', file, line: 216, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
   /* 4 */ { kind: 'if', file, line: 219, column: 8, text: 'node in calls' },
@@ -774,25 +784,26 @@ const sites: readonly Site[] = [
   /* 12 */ { kind: 'assign', file, line: 231, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
   /* 13 */ { kind: 'assign', file, line: 232, column: 5, text: 'calls := calls - { node }', field: 'calls' },
   /* 14 */ { kind: 'assign', file, line: 244, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 15 */ { kind: 'when', file, line: 251, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 16 */ { kind: 'when', file, line: 251, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 17 */ { kind: 'when', file, line: 252, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 18 */ { kind: 'assert', file, line: 256, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 19 */ { kind: 'assign', file, line: 265, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 20 */ { kind: 'assign', file, line: 268, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 21 */ { kind: 'assign', file, line: 269, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 22 */ { kind: 'assign', file, line: 273, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
-  /* 23 */ { kind: 'when', file, line: 277, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
-  /* 24 */ { kind: 'assert', file, line: 279, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 25 */ { kind: 'assert', file, line: 280, column: 24, text: 'rightly or target not in rebooted' },
-  /* 26 */ { kind: 'if', file, line: 283, column: 8, text: 'action == "reboot"' },
-  /* 27 */ { kind: 'assign', file, line: 283, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 28 */ { kind: 'when', file, line: 286, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 29 */ { kind: 'when', file, line: 286, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 30 */ { kind: 'if', file, line: 287, column: 8, text: 'done and targets[target]' },
-  /* 31 */ { kind: 'assign', file, line: 288, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 32 */ { kind: 'assign', file, line: 289, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 33 */ { kind: 'assign', file, line: 291, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 15 */ { kind: 'assign', file, line: 252, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 16 */ { kind: 'when', file, line: 256, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 17 */ { kind: 'when', file, line: 256, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 18 */ { kind: 'when', file, line: 257, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 19 */ { kind: 'assert', file, line: 261, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 20 */ { kind: 'assign', file, line: 270, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 21 */ { kind: 'assign', file, line: 273, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 22 */ { kind: 'assign', file, line: 274, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 23 */ { kind: 'assign', file, line: 278, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
+  /* 24 */ { kind: 'when', file, line: 282, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
+  /* 25 */ { kind: 'assert', file, line: 284, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 26 */ { kind: 'assert', file, line: 285, column: 24, text: 'rightly or target not in rebooted' },
+  /* 27 */ { kind: 'if', file, line: 288, column: 8, text: 'action == "reboot"' },
+  /* 28 */ { kind: 'assign', file, line: 288, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 29 */ { kind: 'when', file, line: 291, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 30 */ { kind: 'when', file, line: 291, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 31 */ { kind: 'if', file, line: 292, column: 8, text: 'done and targets[target]' },
+  /* 32 */ { kind: 'assign', file, line: 293, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 33 */ { kind: 'assign', file, line: 294, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 34 */ { kind: 'assign', file, line: 296, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -832,7 +843,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'c6a4a91400b281f0c31b71c0b620b0738a6e67da0e05f99926d3be1c2c811cb8',
+  hash: '56bd1846ad318c166e104dda1b6c0b0c304ea2f9137adcff06a51c4024d25621',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -843,6 +854,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
     PoweredOffShape,
     RegularShape,
     PlannedShape,
+    FallbackBegunShape,
     ExecuteShape,
     ContactLostShape,
     ContactRestoredShape,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '7ef6a310b9914553ef267bcbb31d4128082c87843206605935895c3b2543782e',
+  hash: '796b8e488b993750fcafd0807e0e432c3f0d5efeac6c869dd05aa83c447ff485',
   config: settings.fields,
   phases: [],
   state: rules.state,

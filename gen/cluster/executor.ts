@@ -52,6 +52,8 @@ import {
   EndedShape,
   type Execute,
   ExecuteShape,
+  type FallbackBegun,
+  FallbackBegunShape,
   type Finished,
   FinishedShape,
   type ParametersCompared,
@@ -205,6 +207,7 @@ function react(name: string): Reaction<ExecutorWork> {
   return match<string, Reaction<ExecutorWork>>(name)
     .with('start', () => () => {})
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
+    .with('FallbackBegun', () => x => onFallbackBegun(x))
     .with('Noticed', () => (x, { body }) => onNoticed(x, body as Noticed))
     .with('Execute', () => (x, { body }) => onExecute(x, body as Execute))
     .with('ParametersCompared', () => (x, { body }) => onParametersCompared(x, body as ParametersCompared))
@@ -231,34 +234,40 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   }
 }
 
-/** spec/cluster/executor.mu:54 */
+/** No stop may announce the restart that an earlier plan had. (spec/cluster/executor.mu:55) */
+function onFallbackBegun(x: ExecutorWork): void {
+  const { state } = x
+  state.notices = x.wrote(16, emptyMap<Job, Notice>())
+}
+
+/** spec/cluster/executor.mu:57 */
 function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
   const { state } = x
-  state.notices = x.wrote(16, put(state.notices, job, notice))
+  state.notices = x.wrote(17, put(state.notices, job, notice))
 }
 
 /**
  * A comparison of parameters calls no agent, so it does not wait for other operations.
- * (spec/cluster/executor.mu:57)
+ * (spec/cluster/executor.mu:60)
  */
 function onExecute(x: ExecutorWork, { job }: Execute): void {
   const { state } = x
-  if (x.asked(17, job.task === taskCompare)) {
+  if (x.asked(18, job.task === taskCompare)) {
     x.emit(CompareParameters$({ kind: 'CompareParameters', job }))
     return
   }
-  if (x.asked(18, job.interval > 0)) {
+  if (x.asked(19, job.interval > 0)) {
     state.recurring = x.wrote(
-      19,
+      20,
       withJobs(state.recurring, job, toList(union(toSet(jobsOfInstance(state.recurring, job)), setOf<Job>([job])))),
     )
-  } else if (x.asked(20, cancelsMonitors(job))) {
+  } else if (x.asked(21, cancelsMonitors(job))) {
     cancelRecurring(x, jobsOfInstance(state.recurring, job))
   }
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:69 */
+/** spec/cluster/executor.mu:72 */
 function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompared): void {
   x.emit(Finished$({
     kind: 'Finished',
@@ -267,29 +276,29 @@ function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompar
   }))
 }
 
-/** spec/cluster/executor.mu:72 */
+/** spec/cluster/executor.mu:75 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
   cancelRecurring(x, new List<Job>(jobsOfInstance(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:75 */
+/** spec/cluster/executor.mu:78 */
 function onAgain(x: ExecutorWork, { job }: Again): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:97 */
+/** spec/cluster/executor.mu:100 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
-  if (!x.asked(21, has_(state.running, job))) return x.refuse(21) // the operation is not running
-  state.running = x.wrote(22, minus(state.running, job))
+  if (!x.asked(22, has_(state.running, job))) return x.refuse(22) // the operation is not running
+  state.running = x.wrote(23, minus(state.running, job))
   updateAnnouncedRestarts(x, job, ending)
   report(x, job, ending)
   const next = first(jobsOfInstance(state.queue, job))
   matched: {
     if (next !== null) {
-      if (x.asked(23, size(jobsOfInstance(state.running, job)) === 0)) {
-        state.queue = x.wrote(24, minus(state.queue, next))
+      if (x.asked(24, size(jobsOfInstance(state.running, job)) === 0)) {
+        state.queue = x.wrote(25, minus(state.queue, next))
         run(x, next)
         break matched
       }
@@ -301,21 +310,21 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:118 */
+/** spec/cluster/executor.mu:121 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
-  state.draining = x.wrote(25, true)
+  state.draining = x.wrote(26, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:133 */
+/** spec/cluster/executor.mu:136 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
-  if (!x.asked(26, announcesRestart(x, job))) return x.refuse(26) // the stop announced no local restart
-  state.promised = x.wrote(27, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
+  if (!x.asked(27, announcesRestart(x, job))) return x.refuse(27) // the stop announced no local restart
+  state.promised = x.wrote(28, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** Cancels recurring operations. (spec/cluster/executor.mu:78) */
+/** Cancels recurring operations. (spec/cluster/executor.mu:81) */
 function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
   for (const job of jobs.items) {
@@ -325,7 +334,7 @@ function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   }
 }
 
-/** spec/cluster/executor.mu:86 */
+/** spec/cluster/executor.mu:89 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
   if (x.asked(2, jobsOfInstance(state.running, job).items.some(j => !yieldsTo(j, job)))) {
@@ -338,7 +347,7 @@ function run(x: ExecutorWork, job: Job): void {
 
 /**
  * Passes a result to the controller, and schedules the next run of a recurring operation.
- * (spec/cluster/executor.mu:110)
+ * (spec/cluster/executor.mu:113)
  */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -349,12 +358,12 @@ function report(x: ExecutorWork, job: Job, ending: Ending): void {
     job.interval === 0 || has_(state.recurring, job) || ending.status === statusDone && failed(job, ending),
   )) return
   if (x.asked(7, has_(state.recurring, job))) {
-    x.arm(again(job), delay(int(job.interval * 1, '114:51'), '114:30'))
+    x.arm(again(job), delay(int(job.interval * 1, '117:51'), '117:30'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:122 */
+/** spec/cluster/executor.mu:125 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -365,7 +374,7 @@ function release(x: ExecutorWork): void {
 
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:139)
+ * (spec/cluster/executor.mu:142)
  */
 function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -380,7 +389,7 @@ function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): voi
 
 /**
  * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:147)
+ * (spec/cluster/executor.mu:150)
  */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
@@ -392,15 +401,15 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
 
 /**
  * Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
- * (spec/cluster/executor.mu:95)
+ * (spec/cluster/executor.mu:98)
  */
 function yieldsTo(current: Job, next: Job): boolean {
   return current.interval > 0 && among<string>(next.task, taskStop, taskDemote)
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:131) */
+/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:134) */
 function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '131:66').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '134:66').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -410,34 +419,35 @@ const settings: Settings<ExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 81, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
-  /* 1 */ { kind: 'assign', file, line: 82, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
-  /* 2 */ { kind: 'if', file, line: 87, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
-  /* 3 */ { kind: 'assign', file, line: 88, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
-  /* 4 */ { kind: 'assign', file, line: 90, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 111, column: 10, text: 'job.task != taskSettle', reason: 'the result of a settling stop is not recorded' },
-  /* 6 */ { kind: 'when', file, line: 112, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == statusDone and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
-  /* 7 */ { kind: 'if', file, line: 114, column: 8, text: 'has(recurring, job)' },
-  /* 8 */ { kind: 'when', file, line: 123, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 124, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 140, column: 8, text: 'job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job)' },
-  /* 11 */ { kind: 'assign', file, line: 141, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 143, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 149, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 150, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 0 */ { kind: 'assign', file, line: 84, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 85, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 90, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 91, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 93, column: 7, text: 'running := plus(running, job)', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 114, column: 10, text: 'job.task != taskSettle', reason: 'the result of a settling stop is not recorded' },
+  /* 6 */ { kind: 'when', file, line: 115, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == statusDone and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
+  /* 7 */ { kind: 'if', file, line: 117, column: 8, text: 'has(recurring, job)' },
+  /* 8 */ { kind: 'when', file, line: 126, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 127, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 143, column: 8, text: 'job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job)' },
+  /* 11 */ { kind: 'assign', file, line: 144, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 146, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 152, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 153, column: 5, text: 'notices[job] := notice', field: 'notices' },
   /* 15 */ { kind: 'assign', file, line: 50, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
-  /* 16 */ { kind: 'assign', file, line: 54, column: 34, text: 'notices[job] := notice', field: 'notices' },
-  /* 17 */ { kind: 'if', file, line: 58, column: 8, text: 'job.task == taskCompare' },
-  /* 18 */ { kind: 'if', file, line: 62, column: 8, text: 'job.interval > 0' },
-  /* 19 */ { kind: 'assign', file, line: 63, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
-  /* 20 */ { kind: 'if', file, line: 64, column: 15, text: 'cancelsMonitors(job)' },
-  /* 21 */ { kind: 'when', file, line: 98, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
-  /* 22 */ { kind: 'assign', file, line: 99, column: 5, text: 'running := minus(running, job)', field: 'running' },
-  /* 23 */ { kind: 'where', file, line: 102, column: 60, text: 'jobsOfInstance(running, job) == []' },
-  /* 24 */ { kind: 'assign', file, line: 103, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 25 */ { kind: 'assign', file, line: 119, column: 5, text: 'draining := true', field: 'draining' },
-  /* 26 */ { kind: 'when', file, line: 134, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
-  /* 27 */ { kind: 'assign', file, line: 135, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 16 */ { kind: 'assign', file, line: 55, column: 22, text: 'notices := {}', field: 'notices' },
+  /* 17 */ { kind: 'assign', file, line: 57, column: 34, text: 'notices[job] := notice', field: 'notices' },
+  /* 18 */ { kind: 'if', file, line: 61, column: 8, text: 'job.task == taskCompare' },
+  /* 19 */ { kind: 'if', file, line: 65, column: 8, text: 'job.interval > 0' },
+  /* 20 */ { kind: 'assign', file, line: 66, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
+  /* 21 */ { kind: 'if', file, line: 67, column: 15, text: 'cancelsMonitors(job)' },
+  /* 22 */ { kind: 'when', file, line: 101, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
+  /* 23 */ { kind: 'assign', file, line: 102, column: 5, text: 'running := minus(running, job)', field: 'running' },
+  /* 24 */ { kind: 'where', file, line: 105, column: 60, text: 'jobsOfInstance(running, job) == []' },
+  /* 25 */ { kind: 'assign', file, line: 106, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 26 */ { kind: 'assign', file, line: 122, column: 5, text: 'draining := true', field: 'draining' },
+  /* 27 */ { kind: 'when', file, line: 137, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
+  /* 28 */ { kind: 'assign', file, line: 138, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -460,14 +470,14 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
 
 /** spec/cluster/executor.mu:31 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
-  hears: Planned | Noticed | Execute | ParametersCompared | CancelRecurring | Ended | Drain | Settles,
+  hears: Planned | FallbackBegun | Noticed | Execute | ParametersCompared | CancelRecurring | Ended | Drain | Settles,
   emits: Run | Finished | Released | CompareParameters,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '6a42d19acf7ac66eb1b9955de3854e6452dc0ab8eb140ba62b20e8570199ee98',
+  hash: '3e6e7cb6bebecefd44658faf9d5cd2f6088afb7ba5f27033a11559b18907dd57',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -475,6 +485,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   receives: [],
   hears: [
     PlannedShape,
+    FallbackBegunShape,
     NoticedShape,
     ExecuteShape,
     ParametersComparedShape,

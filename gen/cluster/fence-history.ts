@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '90f201841aa43ce29dc7fb2aade2b9477bb4d0e5dfbd52858bd1e35e915e2228',
+  hash: '867f2be13c3982a30ec6e2b81d1564c6247cbe2845893d43ea6f621eef7ede36',
   config: settings.fields,
   phases: [],
   state: rules.state,

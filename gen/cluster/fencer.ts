@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'c21571f5e7cc4bfacefae0be2e4d02af4961e584a2a7c423d49338f5339390b7',
+  hash: 'cfe6a1ec831b683648ab77d8735e56f266cc30a8f1e2c11ef30253a16035fc19',
   config: settings.fields,
   phases: [],
   state: rules.state,

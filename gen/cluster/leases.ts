@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '58fa40e27eb1e5e7ea44fbffc9609f0c3f1651069f7ffe42a400ec04c083a18d',
+  hash: '903d3835464344d7cc9c195044f1bb16b9a4ce81fa1d3ea2332cb11b8c63b8b8',
   config: settings.fields,
   phases: [],
   state: rules.state,

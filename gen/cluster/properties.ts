@@ -52,6 +52,8 @@ import { type ActivationRefused, ActivationRefusedShape } from '../cluster/gate.
 import {
   type Departing,
   DepartingShape,
+  type PlanFailed,
+  PlanFailedShape,
   type PlansDiffer,
   PlansDifferShape,
   type Serving,
@@ -104,14 +106,14 @@ export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: No
 /**
  * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
  * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
- * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:66)
+ * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:67)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/cluster/properties.mu:67 */
+/** spec/cluster/properties.mu:68 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/cluster/properties.mu:68 */
+/** spec/cluster/properties.mu:69 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -119,34 +121,34 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/cluster/properties.mu:69 */
+/** spec/cluster/properties.mu:70 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/cluster/properties.mu:71)
+ * (spec/cluster/properties.mu:72)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
  * Fabric devices have cut all paths of a machine to its storage, or have restored one. The machine keeps running. `clean`: it has
- * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:113)
+ * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:114)
  */
 export type Isolated = Rec & { readonly kind: 'Isolated'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:114 */
+/** spec/cluster/properties.mu:115 */
 export type Reconnected = Rec & { readonly kind: 'Reconnected'; readonly machine: NodeId; readonly clean: boolean }
 
 /**
  * A ring without a majority unfences one of its members, which may undo a concurrent fencing by the other nodes. `once` still applies.
- * (spec/cluster/properties.mu:116)
+ * (spec/cluster/properties.mu:117)
  */
 export type Contested = Rec & { readonly kind: 'Contested'; readonly machine: NodeId }
 
 /**
  * The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
  * instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
- * open. (spec/cluster/properties.mu:199)
+ * open. (spec/cluster/properties.mu:200)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -156,7 +158,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:211)
+ * (spec/cluster/properties.mu:212)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -164,7 +166,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:212 */
+/** spec/cluster/properties.mu:213 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -324,7 +326,7 @@ export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Ro
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/cluster/properties.mu:201 */
+/** spec/cluster/properties.mu:202 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -428,7 +430,7 @@ export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: '18111c30a6dcac8adffa53d55fdcac6d56eaf9a76018e7bf180fcffb1a1dc331',
+  hash: '4589e732e386699733a6d4d8fb0925913ae3aee51a054ee1b8766f3ed064aaa4',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -474,6 +476,7 @@ function reactOfSoundPlans(name: string): Reaction<SoundPlansWork> {
   return match<string, Reaction<SoundPlansWork>>(name)
     .with('start', () => () => {})
     .with('ActivationRefused', () => (x, { at }) => onActivationRefused(x, at))
+    .with('PlanFailed', () => (x, { at }) => onPlanFailed(x, at))
     .with('PlansDiffer', () => (x, { at }) => onPlansDiffer(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -484,8 +487,13 @@ function onActivationRefused(x: SoundPlansWork, node: NodeId): void {
 }
 
 /** spec/cluster/properties.mu:58 */
+function onPlanFailed(x: SoundPlansWork, node: NodeId): void {
+  x.assert(1, 'plansSucceed', false)
+}
+
+/** spec/cluster/properties.mu:59 */
 function onPlansDiffer(x: SoundPlansWork, node: NodeId): void {
-  x.assert(1, 'samePlans', false)
+  x.assert(2, 'samePlans', false)
 }
 
 const settingsOfSoundPlans: Settings<SoundPlansConfig> = {
@@ -496,7 +504,8 @@ const settingsOfSoundPlans: Settings<SoundPlansConfig> = {
 
 const sitesOfSoundPlans: readonly Site[] = [
   /* 0 */ { kind: 'assert', file, line: 57, column: 57, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 58, column: 46, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 58, column: 48, text: 'false' },
+  /* 2 */ { kind: 'assert', file, line: 59, column: 46, text: 'false' },
 ]
 
 const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
@@ -507,20 +516,20 @@ const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
 }
 
 /**
- * The gate and the comparison of digests would hide the faults of a plan. This monitor reports them.
+ * The gate, the fallback and the comparison of digests would hide the faults of a plan. This monitor reports them.
  * (spec/cluster/properties.mu:56)
  */
 export const SoundPlans: Machine<SoundPlansConfig, SoundPlansState> = {
   kind: 'monitor',
   name: 'SoundPlans',
   module: 'cluster/properties',
-  hash: 'e0f2e176da7f5e02f3e639d23c9ca8bfbed872fc3371a0a0b777b0b3dcc85d3a',
+  hash: 'a668911b05cb060a0c28188f1b1053c50f7d4d660d4e9db6302b6a73e7fdf8e6',
   config: settingsOfSoundPlans.fields,
   phases: [],
   state: rulesOfSoundPlans.state,
   timers: [],
   receives: [],
-  hears: [ActivationRefusedShape, PlansDifferShape],
+  hears: [ActivationRefusedShape, PlanFailedShape, PlansDifferShape],
   sends: [],
   emits: [],
   sites: sitesOfSoundPlans,
@@ -577,25 +586,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:95 */
+/** spec/cluster/properties.mu:96 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/cluster/properties.mu:96 */
+/** spec/cluster/properties.mu:97 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/cluster/properties.mu:97 */
+/** spec/cluster/properties.mu:98 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/cluster/properties.mu:98 */
+/** spec/cluster/properties.mu:99 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -604,7 +613,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/cluster/properties.mu:103 */
+/** spec/cluster/properties.mu:104 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -614,18 +623,18 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/cluster/properties.mu:106 */
+/** spec/cluster/properties.mu:107 */
 function onUnrecorded(x: ChangesKeptWork, node: NodeId): void {
   x.ignore('`lacks` allows for unknown revisions')
 }
 
-/** spec/cluster/properties.mu:80 */
+/** spec/cluster/properties.mu:81 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '83:5')
-    at2 = valueAt(state.parents, at2, '84:13')
+    round(turn, 1000000, '84:5')
+    at2 = valueAt(state.parents, at2, '85:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -633,7 +642,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 
 /**
  * Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
- * (spec/cluster/properties.mu:90)
+ * (spec/cluster/properties.mu:91)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
@@ -650,13 +659,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 95, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 96, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 97, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 99, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 100, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 101, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 104, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 96, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 97, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 98, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 100, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 101, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 102, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 105, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -670,12 +679,12 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:73 */
+/** spec/cluster/properties.mu:74 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: '1a232d9fe8548ea604616a2b29970e27dd8876ee602db263f27760276f4aa4ca',
+  hash: 'da102b99a3b077b31659f69db8895fcf2b4a6b5f9201a22d2564cb5dcef164c7',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -750,7 +759,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:128 */
+/** spec/cluster/properties.mu:129 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -769,7 +778,7 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/cluster/properties.mu:133 */
+/** spec/cluster/properties.mu:134 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
@@ -777,25 +786,25 @@ function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, 
   state.survivors = x.wrote(5, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:138 */
+/** spec/cluster/properties.mu:139 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(6, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:139 */
+/** spec/cluster/properties.mu:140 */
 function onIsolated(x: FencedIsOffWork, { machine }: Isolated, node: NodeId): void {
   const { state } = x
   state.isolated = x.wrote(7, union(state.isolated, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:140 */
+/** spec/cluster/properties.mu:141 */
 function onContested(x: FencedIsOffWork, { machine }: Contested, node: NodeId): void {
   const { state } = x
   state.survivors = x.wrote(8, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:143 */
+/** spec/cluster/properties.mu:144 */
 function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node: NodeId): void {
   const { state } = x
   x.assert(9, 'staysIsolated', clean || !has(state.confined, machine))
@@ -803,7 +812,7 @@ function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node
   state.confined = x.wrote(11, without(state.confined, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:148 */
+/** spec/cluster/properties.mu:149 */
 function onFencingOver(
   x: FencedIsOffWork,
   { node: target, action, done: done2, succeeded }: FencingOver,
@@ -821,7 +830,7 @@ function onFencingOver(
   )
 }
 
-/** spec/cluster/properties.mu:156 */
+/** spec/cluster/properties.mu:157 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(16, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -835,24 +844,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 129, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 130, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 131, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 134, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 135, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 136, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 138, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 139, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 141, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 144, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 145, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 146, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 150, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 151, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 152, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 154, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 157, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 158, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 130, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 131, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 132, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 135, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 136, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 137, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 139, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 140, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 142, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 145, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 146, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 147, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 151, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 152, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 153, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 155, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 158, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 159, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -876,12 +885,12 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:118 */
+/** spec/cluster/properties.mu:119 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: 'f0e39bf44722aaa4b1368c2ab6b5c23ccd8a2fd9b84d75e3a89d68f40b749a94',
+  hash: '868dac37cabff90dca47937b2882c5f7724c038ce2e538c303a9e9eac3fd4ce5',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -955,7 +964,7 @@ function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:172 */
+/** spec/cluster/properties.mu:173 */
 function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
   const { state } = x
   if (x.asked(2, quorate && !has(state.departed, node))) {
@@ -963,12 +972,12 @@ function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void
   }
 }
 
-/** spec/cluster/properties.mu:175 */
+/** spec/cluster/properties.mu:176 */
 function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
   clear(x, machine)
 }
 
-/** spec/cluster/properties.mu:176 */
+/** spec/cluster/properties.mu:177 */
 function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
@@ -976,13 +985,13 @@ function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): v
   clear(x, node)
 }
 
-/** spec/cluster/properties.mu:181 */
+/** spec/cluster/properties.mu:182 */
 function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
   const { state } = x
   state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:186 */
+/** spec/cluster/properties.mu:187 */
 function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
   const { state } = x
   state.unreset = x.wrote(
@@ -995,13 +1004,13 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
   )
 }
 
-/** spec/cluster/properties.mu:189 */
+/** spec/cluster/properties.mu:190 */
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '190:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '191:48'), target))
 }
 
-/** spec/cluster/properties.mu:182 */
+/** spec/cluster/properties.mu:183 */
 function clear(x: ResetInTimeWork, machine: NodeId): void {
   const { state } = x
   state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
@@ -1015,15 +1024,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 183, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 184, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 173, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 173, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 177, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 178, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 181, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 187, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 190, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 184, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 185, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 174, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 174, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 178, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 179, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 182, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 188, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 191, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -1043,13 +1052,13 @@ const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
 
 /**
  * Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
- * has shut down without active resources needs no reset. (spec/cluster/properties.mu:164)
+ * has shut down without active resources needs no reset. (spec/cluster/properties.mu:165)
  */
 export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: '63e5c33ce89812e550cbfb34f0baea406336ccef54209c58fffe628b2042b0a0',
+  hash: '49e61676054ae8a6dbc2956a330d1c741823ece62196c9a9edefd295a12c4ec1',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -1110,7 +1119,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:218 */
+/** spec/cluster/properties.mu:219 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -1119,13 +1128,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:221 */
+/** spec/cluster/properties.mu:222 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:222 */
+/** spec/cluster/properties.mu:223 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -1138,9 +1147,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 219, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 221, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 222, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 220, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 222, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 223, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -1156,12 +1165,12 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:214 */
+/** spec/cluster/properties.mu:215 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: '642475566d8e58b9cbe66d3d44d84c6d2bd970935c0666507441d403a54ded98',
+  hash: '415110fbe283380333fcdeb7e20964488e31ef25d11b2d7e366b271e446fbec0',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

@@ -57,6 +57,8 @@ import {
   DirectedShape,
   type Expecting,
   ExpectingShape,
+  type FallbackBegun,
+  FallbackBegunShape,
   type FencingNeeded,
   FencingNeededShape,
   type Planned,
@@ -575,6 +577,7 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
       .with('Tracking', () => (x, { body }) => onPlanned(x, body as Planned))
       .with('Dormant', () => ignoring('the CIB has no satellites'))
       .exhaustive())
+    .with('FallbackBegun', () => x => onFallbackBegun(x))
     .with('Directed', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onDirected(x, body as Directed))
       .with('Dormant', () => ignoring('the CIB has no satellites'))
@@ -897,28 +900,34 @@ function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   state.notices = x.wrote(125, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
 }
 
+/** spec/cluster/remote-nodes.mu:443 */
+function onFallbackBegun(x: RemoteNodesWork): void {
+  const { state } = x
+  state.notices = x.wrote(126, emptyMap<NodeId, SortedMap<Job, Notice>>())
+}
+
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:444)
+ * (spec/cluster/remote-nodes.mu:446)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(126, isParentOf(x, node) && valueAt(state.liaisons, node, '447:29').reported && !spared)) {
+  if (x.asked(127, isParentOf(x, node) && valueAt(state.liaisons, node, '449:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '452:58').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '454:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
-  if (!x.asked(127, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(127) // the session continues
-  state.liaisons = x.wrote(128, dropKeys(state.liaisons, setOf<NodeId>([node])))
-  state.gained = x.wrote(129, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
-  state.awaited = x.wrote(130, without(state.awaited, setOf<NodeId>([node])))
+  if (!x.asked(128, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(128) // the session continues
+  state.liaisons = x.wrote(129, dropKeys(state.liaisons, setOf<NodeId>([node])))
+  state.gained = x.wrote(130, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
+  state.awaited = x.wrote(131, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:463 */
+/** spec/cluster/remote-nodes.mu:465 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -1291,11 +1300,12 @@ const sites: readonly Site[] = [
   /* 123 */ { kind: 'when', file, line: 427, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
   /* 124 */ { kind: 'when', file, line: 432, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
   /* 125 */ { kind: 'assign', file, line: 440, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 126 */ { kind: 'if', file, line: 447, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 127 */ { kind: 'when', file, line: 455, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 128 */ { kind: 'assign', file, line: 456, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 129 */ { kind: 'assign', file, line: 457, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 130 */ { kind: 'assign', file, line: 458, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 126 */ { kind: 'assign', file, line: 443, column: 22, text: 'notices := {}', field: 'notices' },
+  /* 127 */ { kind: 'if', file, line: 449, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 128 */ { kind: 'when', file, line: 457, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 129 */ { kind: 'assign', file, line: 458, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 130 */ { kind: 'assign', file, line: 459, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 131 */ { kind: 'assign', file, line: 460, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1371,6 +1381,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     | Shot
     | SwitchedOffLate
     | Planned
+    | FallbackBegun
     | Directed
     | Prepared,
   emits: Announce
@@ -1388,7 +1399,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '1e40c539cdd6089966ae3abcea6e5dae6448c765d877d45651b3d99797e25ad7',
+  hash: 'cb65e81c18163a767bb6ca66ab17f7e345430e3dbded7a0417c0fc0184f0ff41',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,
@@ -1414,6 +1425,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     ShotShape,
     SwitchedOffLateShape,
     PlannedShape,
+    FallbackBegunShape,
     DirectedShape,
     PreparedShape,
   ],

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'b9293518a8295228bd70b1d5ed92ea7ac3f53c2d3f9b4286ad4608d3acd53e2d',
+  hash: '5bc88daae45ab85308f445b0a4f85a1fda0eba28079c994d496d771d98ec9085',
   config: settings.fields,
   phases: [],
   state: rules.state,

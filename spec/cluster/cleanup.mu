@@ -121,7 +121,7 @@ fn ownProbesDue(host: int, cib: Cib, pinned: set<text>): list<Job> {
       and (h.changedSinceStart != None or instanceOf(h) not in configured or h.name in pinned)
   ]
   let changed = { h.name for h in due where h.changedSinceStart != None and instanceOf(h) in configured }
-  let byHand = if changed == {} then {} else changed & unmanagedOn(host, cib)
+  let byHand = if changed == {} then {} else changed & (attempt(unmanagedOn(host, cib)) ?? {})
   return [
     if h.name in byHand then adoptingProbeFor(h, defaultOperationTimeout)
     else jobFor(h, taskMonitor, defaultOperationTimeout)

@@ -20,6 +20,7 @@
 /// - `activation`: passes each start, promotion and migration through `cluster/gate`.
 /// - `roles`: remembers for the gate the highest role that each instance may have.
 /// - `plan-digests`: verifies that all members have the same plan.
+/// - `failed-plans`: survives an error in the planner.
 /// - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
 /// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
 /// - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
@@ -88,6 +89,8 @@ machine Controller {
     /// Whether members carry their records of roles across rings. Daemons do. A model can leave this message out if its histories show
     /// every role, because the records are then rebuilt from those.
     carriesRoles: bool = false
+    /// Whether an error in the planner is survived. Daemons do. Most models report it as a runtime error.
+    survivesFailedPlans: bool = false
     /// Whether `Proposal` has an effect. Only the checks of the gate set this.
     takesProposals: bool = false
   }
@@ -195,6 +198,7 @@ machine Controller {
     phase == Acting
       and not aborted
       and not partial
+      and not lacksPlan()
       and not awaitingNodes
       and not awaitingSatellites
       and inGracePeriod == {}
@@ -226,6 +230,7 @@ machine Controller {
       CarriedOver(theirs, carryover) where theirs == ring => carried[from] := carryover
       NeverQuorate(theirs) where theirs == ring => neverQuorate := neverQuorate + { from }
       RolesKnown(theirs, report) where theirs == ring => roleReports[from] := report
+      CanPlan(theirs, able) where theirs == ring => notePlanner(from, able)
       InDoubt(theirs, resources) where theirs == ring => doubts := doubts + resources
       HasQuorum(now) where from in keys(reports) => reports[from].quorate := now
       OperationResult(job, ending) where from in keys(reports) => reports[from].own := afterResult(
@@ -275,13 +280,15 @@ machine Controller {
       }
       RebootOver(node) where from in keys(reports) => endReboot(node, from)
       ClockTick(now) => {
-        if index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now) {
+        if index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now) {
           abortTransition("time has advanced")
           pausedPromotions := {}
         }
+        takeBackDates(now)
         replica.cluster.cib.now := now
       }
       TimeReached(theirs, reading) where theirs == ring => reachTime(reading)
+      CanPlan(theirs, able) where theirs == ring => notePlanner(from, able)
       PauseOver => endPause()
       PlanDigest(theirs, digest) where theirs == ring => {
         compareDigest(from, digest)
@@ -313,7 +320,7 @@ machine Controller {
 
   /// Multicasts the time, so that all members expire failures at the same point of the order.
   on Clock(now) {
-    when members != {} and self == min(members) else "only the member with the lowest id sends this"
+    when sendsTicks() else "another member keeps the time"
     emit Announce(msg: ClockTick(now))
   }
   on ShareNodelist(snapshot) { emit Announce(msg: NodelistReport(snapshot)) }
@@ -337,6 +344,8 @@ machine Controller {
   include cluster/controller/roles
 
   include cluster/controller/plan-digests
+
+  include cluster/controller/failed-plans
 
   include cluster/controller/transition
 }

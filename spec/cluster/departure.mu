@@ -19,7 +19,7 @@ fn departureOf(cib: Cib, host: int, unprobed: set<text>): Departure {
   let others = [cib.nodes[h] for h in indices(cib.nodes) where h != host]
   var departure = Departure(activeHere: {}, activeElsewhere: {}, lastNode: no node in others: isOnline(node))
   if dependencies(cib) == [] { return departure }
-  let work = runScheduler(cib).work
+  let work = attempt(runScheduler(cib).work)
   for t in dependencies(cib) {
     let names = dependents(cib, t)
     if names meets unprobed or mayHave(cib.nodes[host], names) {
@@ -48,5 +48,8 @@ fn withRememberedRoles(inout departure: Departure, cluster: Cluster, host: int, 
   }
 }
 
-fn stopsOnLoss(work: SchedulerState, t: Ticket, names: set<text>): bool =
-  t.loss != "freeze" and no r in work.resources: r.name in names and (not r.managed or r.blocked)
+/// If the scheduler has failed, no stop is relied on.
+fn stopsOnLoss(scheduled: SchedulerState?, t: Ticket, names: set<text>): bool = match scheduled {
+  Some(work) => t.loss != "freeze" and no r in work.resources: r.name in names and (not r.managed or r.blocked)
+  None => false
+}

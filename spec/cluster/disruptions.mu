@@ -21,7 +21,7 @@ use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
 use policy/scheduler: Transition
 use policy/values: merged, emptyContext, textValue
 use cluster/fencer: CallFenceAgent, FenceAgentResult, FencingWanted, QueryTopology
-use cluster/messages: Cluster, Execute, FencingOrdered, Planned, SequenceNumber
+use cluster/messages: FallbackBegun, Cluster, Execute, FencingOrdered, Planned, SequenceNumber
 use cluster/outcomes: Instance, Job, nodeHistoryOf, runs, sorted
 use cluster/peers: activeIn, isClean, isOnline, withNodeHistory
 use cluster/planner/dead-man: withoutFencing
@@ -246,6 +246,11 @@ monitor NoNeedlessDisruption {
       None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq })
     }
     suspect(reviews[node].rightlyFenced - rebooted)
+  }
+  /// Without a schedule, there is nothing to compare the steps with.
+  on FallbackBegun(fenced) at node {
+    reviews := reviews - { node }
+    suspect(fenced)
   }
   on Execute(job) at node {
     when disruptionBy(node, job) is Some(action) and node in reviews else "the action interrupts nothing"

@@ -9,8 +9,8 @@
 
 use policy/ocf: statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop
 use cluster/controller: ReadyToExit
-use cluster/messages: Planned, Execute, CancelRecurring, Finished, Drain, RunAgent, AgentExited, SettlingRequested,
-  CompareParameters, ParametersCompared
+use cluster/messages: FallbackBegun, Planned, Execute, CancelRecurring, Finished, Drain, RunAgent, AgentExited,
+  SettlingRequested, CompareParameters, ParametersCompared
 use cluster/outcomes: Job, AgentResult, Instance, cancelsMonitors, comparisons, failed, sameResource
 use cluster/recovery: RecoveryHint, settlingStopsDue, recoveryHintsOn
 
@@ -50,6 +50,9 @@ machine Executor {
     notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }
     for job, notice in settlingStopsDue(transition, host, promised) { settle(job, notice) }
   }
+
+  /// No stop may announce the restart that an earlier plan had.
+  on FallbackBegun { notices := {} }
 
   on HintSupplied(job, notice) { notices[job] := notice }
 

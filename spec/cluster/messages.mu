@@ -232,7 +232,7 @@ type ControllerMessage as "CibWord" =
   | SwitchOnConsent(ring: Ring, call: SwitchOn)
   | SwitchOnEnded(node: Node)
   | SwitchOnsInFlight(ring: Ring, calls: set<SwitchOn>)
-  // The time in seconds, from the member with the lowest id. The scheduler never reads a local clock.
+  // The time in seconds, from the senior member. The scheduler never reads a local clock.
   | ClockTick as "Ticks"(now: int)
   // The startup timeout has expired: the cluster stops waiting for nodes that have not joined.
   | StartupTimeout as "Enough"
@@ -252,6 +252,8 @@ type ControllerMessage as "CibWord" =
   | Proposal(node: Node, job: Job)
   // Sent before `StateReport`, unless it is empty: the highest roles that instances may have (`cluster/controller/roles`).
   | RolesKnown(ring: Ring, report: RoleReport)
+  // Sent before `StateReport` if the sender's last plan has failed, and again once a plan succeeds (`cluster/controller/failed-plans`).
+  | CanPlan(ring: Ring, able: bool)
 
 /// Multicasts a message to all members, including this one.
 signal Announce(msg as "word": ControllerMessage)
@@ -292,6 +294,10 @@ signal ShutdownEscalated
 signal FencedAlive
 /// `node` has computed another plan than this member.
 signal PlansDiffer(node: Node)
+/// The planner has ended with an error on this member.
+signal PlanFailed(error: text)
+/// In place of `Planned`: the steps of `cluster/planner/fallback` begin, and fence these nodes.
+signal FallbackBegun(fenced: set<Node>)
 /// After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
 signal TicketStopped(ticket: text)
 

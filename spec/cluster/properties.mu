@@ -14,7 +14,7 @@ use totem/types: Ring
 use cluster/revisions: Revision
 use cluster/fencer: CallFenceAgent, FencingOver, AwaitReset, ResetOver, selfReset
 use cluster/gate: ActivationRefused
-use cluster/messages: Departing, PlansDiffer, Serving
+use cluster/messages: Departing, PlanFailed, PlansDiffer, Serving
 
 // ---------------------------------------------------------------- 1. Active and promoted no more often than configured
 
@@ -52,9 +52,10 @@ monitor ActiveOnce {
   on Quiescent(runnable, idle) at node { assert recovers: recovered(active, runnable, idle) }
 }
 
-/// The gate and the comparison of digests would hide the faults of a plan. This monitor reports them.
+/// The gate, the fallback and the comparison of digests would hide the faults of a plan. This monitor reports them.
 monitor SoundPlans {
   on ActivationRefused at node { assert nothingRefused: false }
+  on PlanFailed at node { assert plansSucceed: false }
   on PlansDiffer at node { assert samePlans: false }
 }
 

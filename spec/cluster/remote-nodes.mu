@@ -26,9 +26,9 @@
 
 use totem/types: Ring, Regular, Transitional
 use satellite/satellite: Linked, Unlinked
-use cluster/messages: Announce, Announced, Planned, Synchronized, SatellitesSupported, SatellitesExpected,
-  CommandSatellite, RemoteFound, RemoteLost, RemoteResult, RemoteShutdownRequested, RemotesSeen, RemotesSettled,
-  Proceed, FencingNeeded, satellitesOf
+use cluster/messages: FallbackBegun, Announce, Announced, Planned, Synchronized, SatellitesSupported,
+  SatellitesExpected, CommandSatellite, RemoteFound, RemoteLost, RemoteResult, RemoteShutdownRequested, RemotesSeen,
+  RemotesSettled, Proceed, FencingNeeded, satellitesOf
 use cluster/fencer: CallFenceAgent, FenceAgentResult, SwitchedOffLate
 use cluster/outcomes: Job
 use cluster/recovery: RecoveryHint, recoveryHintsOn
@@ -439,6 +439,8 @@ machine RemoteNodes {
   on Planned(transition, cluster) in Tracking {
     notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }
   }
+
+  on FallbackBegun { notices := {} }
 
   /// Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
   on CommandSatellite(node, directive) in Tracking {

@@ -32,6 +32,10 @@ const deadManProtocol: int = 10
 const commitProtocol: int = 10
 /// From this version on, a cluster's first CIB gets all listed nodes, even with a dynamic nodelist.
 const foundingProtocol: int = 10
+/// From this version on, members survive a plan that fails.
+const fallbackProtocol: int = 10
+/// From this version on, only the senior member's clock advances the time by which failures expire.
+const seniorClockProtocol: int = 10
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

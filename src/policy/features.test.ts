@@ -151,6 +151,16 @@ test.each([
   expect(() => decided({ resources: ids.map(id => dummy(id)).join(''), constraints })).toThrow(message)
 })
 
+test('the longest accepted chain of colocations is blocked by its first resource', () => {
+  const ids = Array.from({ length: 300 }, (_, i) => `r${i}`)
+  const set = `<resource_set id="s">${ids.map(id => `<resource_ref id="${id}"/>`).join('')}</resource_set>`
+  const constraints = `<rsc_order id="first" first="c" then="r0"/><rsc_colocation id="all" score="INFINITY">${set}</rsc_colocation>`
+  const disabled = '<meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>'
+  const { work } = decided({ resources: dummy('c', disabled) + ids.map(id => dummy(id)).join(''), constraints })
+  const starts = work.actions.items.filter(one => one.task === 'Start' && one.host !== null)
+  expect(starts.map(one => one.runnable)).toEqual(ids.map(() => false))
+})
+
 test('nodes skip an action whose input is not in the graph, and all that follow it', () => {
   const { input } = decided({ resources: dummy('web', '<operations><op name="monitor" interval="5"/></operations>') })
   const whole = schedule(input.cib)

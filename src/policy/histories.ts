@@ -39,7 +39,7 @@ function historyOf(element: Element, compare: Compare): History {
   )
   return make.history({
     name,
-    number: instance && Number(instance[2]),
+    number: readNumber(instance?.[2] ?? ''),
     class: standard,
     provider,
     type,

@@ -157,12 +157,12 @@ function failuresOf(attributes: ReadonlyMap<string, string>): List<Failures> {
     const parts = /^(fail-count|last-failure)-(.+?)(?::(\d+))?#(.+)_(\d+)$/.exec(name)
     if (!parts) return []
     const counts = parts[1] === 'fail-count'
-    const whose = { name: parts[2] as string, number: parts[3] === undefined ? null : Number(parts[3]) }
+    const whose = { name: parts[2] as string, number: readNumber(parts[3] ?? '') }
     return [
       make.failures({
         ...whose,
         task: parts[4] as string,
-        interval: Number(parts[5]),
+        interval: readNumber(parts[5] ?? '') ?? 0,
         reason: '',
         count: counts ? (readScore(value) ?? 0) : 0,
         last: counts ? null : readNumber(value),
@@ -176,12 +176,11 @@ function failuresOf(attributes: ReadonlyMap<string, string>): List<Failures> {
 export function promotionsOf(attributes: ReadonlyMap<string, string>): List<Promotion> {
   const found = [...attributes].flatMap(([name, value]) => {
     const parts = /^master-(.+?)(?::(\d+))?$/.exec(name)
-    const number = parts?.[2]
     return parts
       ? [
           make.promotion({
             name: parts[1] as string,
-            number: number === undefined ? null : Number(number),
+            number: readNumber(parts[2] ?? ''),
             score: readingOf(value).score ?? 0,
           }),
         ]

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: 'de5703eaa896d705a101d8e9b73655bb17f0372c1fec5b071a5efe4a9a59682f',
+  hash: '79b21cb1c4b94bb2a07fc05da766fe6a47500e1a3dfd2fce21d2c961ab058ffa',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: 'e1e02ef1adc2bb1383a5c64dc861065476c27ecfd1086723077a7b38eddfadbf',
+  hash: '75f733b7099330d2a5ebe2a3d82a9a4dba95d534bddfacc9783ddb3c5e8241b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '28f98812f1d1a52e139d7e1d4e41d97e999dc57cb4847dc30ca221c8c4de1794',
+  hash: 'd5d3a199c81614d06c4eb3aeea9da2e28bc55286417c46a8c86f169bb40ecc32',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'cc85270548fd4252c71a5faaf2895971b97883a8bb95e10130e2afb632666ef4',
+  hash: '0bab7267279a984ca6e3e540d526a18085b18ba3716ce98f3989932dae738072',
   config: settings.fields,
   phases: [],
   state: rules.state,

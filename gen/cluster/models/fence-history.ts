@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '90f610dc6263f08f9b041ececbc801b84b0007a23e2749fc797641d86894c27b',
+  hash: '75293ab1de674df481a556ca149d7866c365b79cafe2c78675711ccd93e93bee',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '7876305bf56f5b6b4a811c17a007fb51eca21a4679a1899c6b7cd485eb4ed8f5',
+  hash: '841c0797ea36dc827578b5a9139ee0ab83f13798aa066f8229be2300f4ef7ebb',
   config: settings.fields,
   phases: [],
   state: rules.state,

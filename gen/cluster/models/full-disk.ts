@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '47e1204fce14e30d3218980f62e8d10e8893b68c3a4a468321b7d2adc7cb26ec',
+  hash: '68cb4fdedc77b01d6ae0d856ef12115ca0013ab86b0ecd0337f351ab0b9e142d',
   config: settings.fields,
   phases: [],
   state: rules.state,

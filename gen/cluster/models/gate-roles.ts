@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'd019eba9fbcf98b4ec6b0fdc475a955b86e121a53a7c0ec8e7c627b204a916d6',
+  hash: '874f9a2b904eed835504010a7a5da076dcd19facbf1c31a7a632fe39721bea17',
   config: settings.fields,
   phases: [],
   state: rules.state,

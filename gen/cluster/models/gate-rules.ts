@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '31c43c8a55ced960ea7c0061dd196896b48764af60f06c28a17ced559255f0a3',
+  hash: '2021f1687de459cbea25c3e51b5040cfa390869db26ac69ce4cff4222c40f3b2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'eac46534acc482d7fad1dafa863d7a89e921a3e231c8e1e416e97bddc7ea0a1b',
+  hash: '4a09e9b012bb175cde59cba156616e6500fc1921093faefb440c7e96b60998d5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'a0e1f7265c03ff2ae7031dcd8b463c04de546101bf89b1bfb8c1a8533996d0be',
+  hash: '311e34c4a58c279f4648ca587a1fca0b9f2e8ff63b0fe0f4a02f50f8f80d4a60',
   config: settings.fields,
   phases: [],
   state: rules.state,

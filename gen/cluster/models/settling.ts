@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'e1ddab5d03d83c6ad4c2d00698142f87ce6b81480df11f05d99cec59c2f757af',
+  hash: 'd40aa1ba3c01abea534804c94b3a35dc665120f8201548a098584539531b2c82',
   config: settings.fields,
   phases: [],
   state: rules.state,

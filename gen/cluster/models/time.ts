@@ -55,13 +55,18 @@ const { int } = partialOps(file)
 /** Ten seconds pass on the clock of one node. (spec/cluster/models/time.mu:26) */
 export type Elapse = Rec & { readonly kind: 'Elapse' }
 
-/** The runtime's periodic tick. (spec/cluster/models/time.mu:28) */
+/** The clock of one node is set a day ahead, or is corrected. (spec/cluster/models/time.mu:28) */
+export type StepClock = Rec & { readonly kind: 'StepClock' }
+
+/** The runtime's periodic tick. (spec/cluster/models/time.mu:30) */
 export type Tick = Rec & { readonly kind: 'Tick' }
 
-/** An operator refreshes `web` on node 1. (spec/cluster/models/time.mu:30) */
+/** An operator refreshes `web` on node 1. (spec/cluster/models/time.mu:32) */
 export type RefreshFirst = Rec & { readonly kind: 'RefreshFirst' }
 
 export const ElapseShape: RecordShape = { kind: 'record', name: 'Elapse', tag: true, fields: [] }
+
+export const StepClockShape: RecordShape = { kind: 'record', name: 'StepClock', tag: true, fields: [] }
 
 export const TickShape: RecordShape = { kind: 'record', name: 'Tick', tag: true, fields: [] }
 
@@ -91,7 +96,7 @@ export const lifetime: DateExpression = Period$({
 
 /**
  * `web` is banned from the first node during `lifetime`, and runs there otherwise.
- * (spec/cluster/models/time.mu:65)
+ * (spec/cluster/models/time.mu:69)
  */
 export function bannedForAWhile(given2: Cluster): Cluster {
   let given3: Cluster = given2
@@ -134,7 +139,7 @@ export function bannedForAWhile(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/time.mu:154 */
+/** spec/cluster/models/time.mu:158 */
 export function locking(count: number, limitMs: number): Cluster {
   let cluster: Cluster = withOption(sized(count), 'shutdown-lock', true)
   cluster = alter(cluster, {
@@ -156,6 +161,7 @@ export interface WallClockConfig {
 export interface WallClockState {
   readonly elapsed: number
   readonly started: boolean
+  readonly isAhead: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -168,6 +174,7 @@ function freshOfWallClock(): WallClockState {
   return {
     elapsed: 0,
     started: false,
+    isAhead: false,
     armed: emptySet(),
   }
 }
@@ -177,6 +184,7 @@ function copyOfWallClock(state: WallClockState): Open<WallClockState> {
   return {
     elapsed: state.elapsed,
     started: state.started,
+    isAhead: state.isAhead,
     armed: state.armed,
   }
 }
@@ -186,38 +194,45 @@ function reactOfWallClock(name: string): Reaction<WallClockWork> {
   return match<string, Reaction<WallClockWork>>(name)
     .with('start', () => x => onStart(x))
     .with('Elapse', () => x => onElapse(x))
+    .with('StepClock', () => x => onStepClock(x))
     .with('Tick', () => x => onTick(x))
     .with('ReadClock', () => x => onReadClock(x))
     .with('RefreshFirst', () => x => onRefreshFirst(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:42 */
+/** spec/cluster/models/time.mu:45 */
 function onStart(x: WallClockWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
-    state.elapsed = x.wrote(1, int(state.elapsed - config.setBack, '43:29'))
+    state.elapsed = x.wrote(1, int(state.elapsed - config.setBack, '46:29'))
   }
   state.started = x.wrote(2, true)
 }
 
-/** spec/cluster/models/time.mu:46 */
+/** spec/cluster/models/time.mu:49 */
 function onElapse(x: WallClockWork): void {
   const { state } = x
-  state.elapsed = x.wrote(3, int(state.elapsed + 10, '46:26'))
+  state.elapsed = x.wrote(3, int(state.elapsed + 10, '49:26'))
 }
 
-/** spec/cluster/models/time.mu:47 */
+/** spec/cluster/models/time.mu:50 */
+function onStepClock(x: WallClockWork): void {
+  const { state } = x
+  state.isAhead = x.wrote(4, !state.isAhead)
+}
+
+/** spec/cluster/models/time.mu:51 */
 function onTick(x: WallClockWork): void {
   x.emit(Clock$({ kind: 'Clock', now: shown(x) }))
 }
 
-/** spec/cluster/models/time.mu:48 */
+/** spec/cluster/models/time.mu:52 */
 function onReadClock(x: WallClockWork): void {
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: shown(x), offset: 0 }) }))
 }
 
-/** spec/cluster/models/time.mu:49 */
+/** spec/cluster/models/time.mu:53 */
 function onRefreshFirst(x: WallClockWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -229,9 +244,9 @@ function onRefreshFirst(x: WallClockWork): void {
   }))
 }
 
-/** spec/cluster/models/time.mu:41 */
+/** spec/cluster/models/time.mu:44 */
 function shown({ state }: WallClockReading): number {
-  return int(1000 + state.elapsed, '41:21')
+  return int(int(1000 + state.elapsed, '44:21') + (state.isAhead ? 86400 : 0), '44:21')
 }
 
 const settingsOfWallClock: Settings<WallClockConfig> = {
@@ -245,38 +260,40 @@ const settingsOfWallClock: Settings<WallClockConfig> = {
 }
 
 const sitesOfWallClock: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 43, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 43, column: 18, text: 'elapsed := elapsed - config.setBack', field: 'elapsed' },
-  /* 2 */ { kind: 'assign', file, line: 44, column: 5, text: 'started := true', field: 'started' },
-  /* 3 */ { kind: 'assign', file, line: 46, column: 15, text: 'elapsed := elapsed + 10', field: 'elapsed' },
+  /* 0 */ { kind: 'if', file, line: 46, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 46, column: 18, text: 'elapsed := elapsed - config.setBack', field: 'elapsed' },
+  /* 2 */ { kind: 'assign', file, line: 47, column: 5, text: 'started := true', field: 'started' },
+  /* 3 */ { kind: 'assign', file, line: 49, column: 15, text: 'elapsed := elapsed + 10', field: 'elapsed' },
+  /* 4 */ { kind: 'assign', file, line: 50, column: 18, text: 'isAhead := not isAhead', field: 'isAhead' },
 ]
 
 const rulesOfWallClock: Rules<WallClockConfig, WallClockState> = {
   state: [
     { name: 'elapsed', shape: { kind: 'int' }, durable: true },
     { name: 'started', shape: { kind: 'bool' }, durable: true },
+    { name: 'isAhead', shape: { kind: 'bool' }, durable: true },
   ],
   fresh: freshOfWallClock,
   react: reactOfWallClock,
   draft: (before, write) => produce<WallClockState, Open<WallClockState>>(before, write),
 }
 
-/** spec/cluster/models/time.mu:32 */
+/** spec/cluster/models/time.mu:34 */
 export const WallClock: Machine<WallClockConfig, WallClockState, {
-  hears: Elapse | Tick | ReadClock | RefreshFirst,
+  hears: Elapse | StepClock | Tick | ReadClock | RefreshFirst,
   emits: Clock | ClockRead | Ask,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'WallClock',
   module: 'cluster/models/time',
-  hash: 'f929bf8afd896de3d3d554e1375a594515984d48f15304917ba5e491124166b2',
+  hash: 'd230b330326a1315ca4ccea15b92669be60d12748e935b5dd223c80f688028a3',
   config: settingsOfWallClock.fields,
   phases: [],
   state: rulesOfWallClock.state,
   timers: [],
   receives: [],
-  hears: [ElapseShape, TickShape, ReadClockShape, RefreshFirstShape],
+  hears: [ElapseShape, StepClockShape, TickShape, ReadClockShape, RefreshFirstShape],
   sends: [],
   emits: [ClockShape, ClockReadShape, AskShape],
   sites: sitesOfWallClock,
@@ -324,7 +341,7 @@ function reactOfRuleTimes(name: string): Reaction<RuleTimesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:90 */
+/** spec/cluster/models/time.mu:94 */
 function onPlanned(x: RuleTimesWork, { cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, calendarOf(cluster.cib) !== null)) return x.refuse(0) // the CIB has no date rules
@@ -338,7 +355,7 @@ function onPlanned(x: RuleTimesWork, { cluster }: Planned, node: NodeId): void {
   } else {}
 }
 
-/** spec/cluster/models/time.mu:96 */
+/** spec/cluster/models/time.mu:100 */
 function onCrash(x: RuleTimesWork, node: NodeId): void {
   const { state } = x
   state.past = x.wrote(5, without(state.past, setOf<NodeId>([node])))
@@ -351,12 +368,12 @@ const settingsOfRuleTimes: Settings<RuleTimesConfig> = {
 }
 
 const sitesOfRuleTimes: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 91, column: 10, text: 'calendarOf(cluster.cib) is Some(calendar)', reason: 'the CIB has no date rules' },
-  /* 1 */ { kind: 'assert', file, line: 92, column: 26, text: 'calendar.time != timeOfCompilation' },
-  /* 2 */ { kind: 'assert', file, line: 93, column: 26, text: 'node not in past or not holdsAt(lifetime, calendar.time)' },
-  /* 3 */ { kind: 'if', file, line: 94, column: 8, text: 'not holdsAt(lifetime, calendar.time)' },
-  /* 4 */ { kind: 'assign', file, line: 94, column: 47, text: 'past := past + { node }', field: 'past' },
-  /* 5 */ { kind: 'assign', file, line: 96, column: 22, text: 'past := past - { node }', field: 'past' },
+  /* 0 */ { kind: 'when', file, line: 95, column: 10, text: 'calendarOf(cluster.cib) is Some(calendar)', reason: 'the CIB has no date rules' },
+  /* 1 */ { kind: 'assert', file, line: 96, column: 26, text: 'calendar.time != timeOfCompilation' },
+  /* 2 */ { kind: 'assert', file, line: 97, column: 26, text: 'node not in past or not holdsAt(lifetime, calendar.time)' },
+  /* 3 */ { kind: 'if', file, line: 98, column: 8, text: 'not holdsAt(lifetime, calendar.time)' },
+  /* 4 */ { kind: 'assign', file, line: 98, column: 47, text: 'past := past + { node }', field: 'past' },
+  /* 5 */ { kind: 'assign', file, line: 100, column: 22, text: 'past := past - { node }', field: 'past' },
 ]
 
 const rulesOfRuleTimes: Rules<RuleTimesConfig, RuleTimesState> = {
@@ -368,12 +385,12 @@ const rulesOfRuleTimes: Rules<RuleTimesConfig, RuleTimesState> = {
   draft: (before, write) => produce<RuleTimesState, Open<RuleTimesState>>(before, write),
 }
 
-/** Watches the time as of which transitions are computed. (spec/cluster/models/time.mu:85) */
+/** Watches the time as of which transitions are computed. (spec/cluster/models/time.mu:89) */
 export const RuleTimes: Machine<RuleTimesConfig, RuleTimesState> = {
   kind: 'monitor',
   name: 'RuleTimes',
   module: 'cluster/models/time',
-  hash: 'a3229fbdca55af812558ad97de0f2b7b3287b583bbcf9bd78adfd37a3f65efa7',
+  hash: '65019b7fec9a0f699ffedc552f60e09332c47596fb49b64b4650eda8dd133ff1',
   config: settingsOfRuleTimes.fields,
   phases: [],
   state: rulesOfRuleTimes.state,
@@ -427,13 +444,13 @@ function reactOfRepeatedFailures(name: string): Reaction<RepeatedFailuresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:228 */
+/** spec/cluster/models/time.mu:259 */
 function onClock(x: RepeatedFailuresWork, node: NodeId): void {
   const { state } = x
-  state.allowed = x.wrote(0, int(state.allowed + 2, '228:33'))
+  state.allowed = x.wrote(0, int(state.allowed + 2, '259:33'))
 }
 
-/** spec/cluster/models/time.mu:229 */
+/** spec/cluster/models/time.mu:260 */
 function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, msg.kind === 'Ran')) return x.refuse(1) // it reports no failure
@@ -441,11 +458,11 @@ function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: Node
     const { job, ending } = msg
     if (!x.asked(2, failed(job, ending))) return x.refuse(2) // it reports no failure
     x.assert(3, 'actsOnFailure', state.allowed > 0)
-    state.allowed = x.wrote(4, int(state.allowed - 1, '232:16'))
+    state.allowed = x.wrote(4, int(state.allowed - 1, '263:16'))
   } else {}
 }
 
-/** spec/cluster/models/time.mu:234 */
+/** spec/cluster/models/time.mu:265 */
 function onRun(x: RepeatedFailuresWork, node: NodeId): void {
   const { state } = x
   x.assert(5, 'awaitsFencing', node !== 1 || state.allowed > 0)
@@ -458,12 +475,12 @@ const settingsOfRepeatedFailures: Settings<RepeatedFailuresConfig> = {
 }
 
 const sitesOfRepeatedFailures: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 228, column: 22, text: 'allowed := allowed + 2', field: 'allowed' },
-  /* 1 */ { kind: 'when', file, line: 230, column: 10, text: 'msg is OperationResult(job, ending) and failed(job, ending)', reason: 'it reports no failure' },
-  /* 2 */ { kind: 'when', file, line: 230, column: 50, text: 'failed(job, ending)', reason: 'it reports no failure' },
-  /* 3 */ { kind: 'assert', file, line: 231, column: 27, text: 'allowed > 0' },
-  /* 4 */ { kind: 'assign', file, line: 232, column: 5, text: 'allowed := allowed - 1', field: 'allowed' },
-  /* 5 */ { kind: 'assert', file, line: 234, column: 47, text: 'node != 1 or allowed > 0' },
+  /* 0 */ { kind: 'assign', file, line: 259, column: 22, text: 'allowed := allowed + 2', field: 'allowed' },
+  /* 1 */ { kind: 'when', file, line: 261, column: 10, text: 'msg is OperationResult(job, ending) and failed(job, ending)', reason: 'it reports no failure' },
+  /* 2 */ { kind: 'when', file, line: 261, column: 50, text: 'failed(job, ending)', reason: 'it reports no failure' },
+  /* 3 */ { kind: 'assert', file, line: 262, column: 27, text: 'allowed > 0' },
+  /* 4 */ { kind: 'assign', file, line: 263, column: 5, text: 'allowed := allowed - 1', field: 'allowed' },
+  /* 5 */ { kind: 'assert', file, line: 265, column: 47, text: 'node != 1 or allowed > 0' },
 ]
 
 const rulesOfRepeatedFailures: Rules<RepeatedFailuresConfig, RepeatedFailuresState> = {
@@ -477,13 +494,13 @@ const rulesOfRepeatedFailures: Rules<RepeatedFailuresConfig, RepeatedFailuresSta
 
 /**
  * A monitor and a stop may fail. Node 1 then acts again only if a periodic tick has let their failures expire.
- * (spec/cluster/models/time.mu:224)
+ * (spec/cluster/models/time.mu:255)
  */
 export const RepeatedFailures: Machine<RepeatedFailuresConfig, RepeatedFailuresState> = {
   kind: 'monitor',
   name: 'RepeatedFailures',
   module: 'cluster/models/time',
-  hash: '68dbc5c23e4eecb12382e17c8b85162b42a1fef6a570aea3954213cfb7ff397f',
+  hash: '74fd4a7f22af52ff527b66e7fa25da560dcd82d87065644d64cfa19889c2ffd2',
   config: settingsOfRepeatedFailures.fields,
   phases: [],
   state: rulesOfRepeatedFailures.state,

@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '2a188abefa396a9f27b47ea044f223d96ba21b1034dc80103a65f3ac1c5b0715',
+  hash: 'a197a91d2f53adfc71f3edc7e25f912cded5596c4bc3c1e4ac0a49625e50b7e4',
   config: settings.fields,
   phases: [],
   state: rules.state,

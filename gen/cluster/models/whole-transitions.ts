@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: 'dd9fdde6bff1ce58dbfa09d0571ac0560a52475d5d22620a5381da7aa20abedf',
+  hash: 'd31117669fdd4c290a49b9f1422562edf889d4780620c81d8966cb941b8218f9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -148,7 +148,7 @@ export type Wish =
 /** spec/cluster/models/world.mu:53 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:283) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:292) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -252,7 +252,7 @@ export const probe: Job = Job$({
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:278) */
+/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:287) */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -371,7 +371,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '3f3d3e083bcd3eca49f1631819e5510525a0ffed81dc3e2d22cf255d66beadab',
+  hash: 'f8bf2d893bd554eedf47f9644424ba02570bffc452db7d185cb6ccc4e5944f9d',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -403,6 +403,8 @@ export interface TrialsConfig {
   readonly primaries: SortedSet<NodeId>
   /** The time that the results of `web` have. A failure at the time 0 never expires. */
   readonly endTime: number
+  /** The nodes on which that time is a day later. */
+  readonly ahead: SortedSet<NodeId>
 }
 
 export interface TrialsState {
@@ -492,7 +494,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:138 */
+/** spec/cluster/models/world.mu:140 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(17, boots !== state.boot)) return x.refuse(17) // only the daemon has restarted
@@ -507,7 +509,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, taskPromote)
 }
 
-/** spec/cluster/models/world.mu:150 */
+/** spec/cluster/models/world.mu:152 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(25, state.active)) {
@@ -515,13 +517,13 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:153 */
+/** spec/cluster/models/world.mu:155 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(26, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:154 */
+/** spec/cluster/models/world.mu:156 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { config, state } = x
   if (x.asked(27, job.name === 'address')) {
@@ -563,26 +565,26 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:203 */
+/** spec/cluster/models/world.mu:205 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(38, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:204 */
+/** spec/cluster/models/world.mu:206 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(39, labelIn(cluster))
 }
 
-/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:206) */
+/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:208) */
 function onEnquire(x: TrialsWork, { defined }: Enquire): void {
   const { state } = x
   state.configured = x.wrote(40, size(defined) === 0 ? '' : 'a')
   state.planned = x.wrote(41, state.configured)
 }
 
-/** spec/cluster/models/world.mu:212 */
+/** spec/cluster/models/world.mu:214 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -592,12 +594,12 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:218 */
+/** spec/cluster/models/world.mu:220 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:219 */
+/** spec/cluster/models/world.mu:221 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(42, state.doing !== null)) return x.refuse(42) // it does nothing
@@ -605,13 +607,13 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:260 */
+/** spec/cluster/models/world.mu:269 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(44, true)
 }
 
-/** spec/cluster/models/world.mu:261 */
+/** spec/cluster/models/world.mu:270 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(45, state.active)) return x.refuse(45) // it does not run
@@ -621,7 +623,7 @@ function onDie(x: TrialsWork): void {
   reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:268 */
+/** spec/cluster/models/world.mu:277 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(48, state.died)) return x.refuse(48) // it has not died, or the cluster has recovered it
@@ -631,7 +633,7 @@ function onRecover(x: TrialsWork): void {
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:181 */
+/** spec/cluster/models/world.mu:183 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, taskStart, taskStop))) {
@@ -656,7 +658,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:197) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:199) */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -670,9 +672,9 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:224 */
+/** spec/cluster/models/world.mu:226 */
 function finish(x: TrialsWork): void {
-  const { config, state } = x
+  const { config, self, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
   const job = state.doing
   if (job !== null) {
@@ -687,7 +689,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(8, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '237:22'))
+      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '239:22'))
       if (x.asked(10, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -697,12 +699,17 @@ function finish(x: TrialsWork): void {
     x.emit(Ended$({
       kind: 'Ended',
       job,
-      ending: Ending$({ status: statusDone, code, at: config.endTime, reason: '' }),
+      ending: Ending$({
+        status: statusDone,
+        code,
+        at: int(config.endTime + (has(config.ahead, self) ? 86400 : 0), '253:13'),
+        reason: '',
+      }),
     }))
   } else {}
 }
 
-/** spec/cluster/models/world.mu:248 */
+/** spec/cluster/models/world.mu:257 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   matched: {
@@ -740,7 +747,7 @@ function act(x: TrialsWork, task: string): void {
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:211) */
+/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:213) */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -754,6 +761,7 @@ const settingsOfTrials: Settings<TrialsConfig> = {
     { name: 'prompt', shape: { kind: 'bool' }, optional: true },
     { name: 'primaries', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
     { name: 'endTime', shape: { kind: 'int' }, optional: true },
+    { name: 'ahead', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
     instances: () => 1,
@@ -763,63 +771,64 @@ const settingsOfTrials: Settings<TrialsConfig> = {
     prompt: () => false,
     primaries: () => emptySet<NodeId>(),
     endTime: () => 0,
+    ahead: () => emptySet<NodeId>(),
   },
   requires: [],
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 182, column: 8, text: 'job.task in { taskStart, taskStop }' },
-  /* 1 */ { kind: 'assign', file, line: 183, column: 7, text: 'address := job.task == taskStart', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 198, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 225, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 226, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'assign', file, line: 227, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
-  /* 6 */ { kind: 'if', file, line: 230, column: 8, text: 'failing' },
-  /* 7 */ { kind: 'assign', file, line: 231, column: 7, text: 'fails := false', field: 'fails' },
-  /* 8 */ { kind: 'if', file, line: 236, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 9 */ { kind: 'assign', file, line: 237, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 10 */ { kind: 'if', file, line: 238, column: 10, text: 'unconfirmed == 0' },
-  /* 11 */ { kind: 'where', file, line: 250, column: 15, text: 't == taskStart' },
-  /* 12 */ { kind: 'where', file, line: 251, column: 15, text: 't == taskPromote' },
-  /* 13 */ { kind: 'where', file, line: 252, column: 15, text: 't == taskDemote' },
-  /* 14 */ { kind: 'where', file, line: 253, column: 15, text: 't == taskStop' },
-  /* 15 */ { kind: 'assign', file, line: 256, column: 5, text: 'active := task != taskStop', field: 'active' },
-  /* 16 */ { kind: 'assign', file, line: 257, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
-  /* 17 */ { kind: 'when', file, line: 139, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 18 */ { kind: 'assign', file, line: 140, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 19 */ { kind: 'assign', file, line: 141, column: 5, text: 'active := false', field: 'active' },
-  /* 20 */ { kind: 'assign', file, line: 142, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 21 */ { kind: 'assign', file, line: 143, column: 5, text: 'address := false', field: 'address' },
-  /* 22 */ { kind: 'assign', file, line: 144, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 23 */ { kind: 'assign', file, line: 145, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 24 */ { kind: 'when', file, line: 146, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 25 */ { kind: 'if', file, line: 151, column: 8, text: 'active' },
-  /* 26 */ { kind: 'assign', file, line: 153, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 27 */ { kind: 'if', file, line: 155, column: 8, text: 'job.name == "address"' },
-  /* 28 */ { kind: 'if', file, line: 159, column: 8, text: 'job.name != "web" and job.task != taskStart' },
-  /* 29 */ { kind: 'when', file, line: 162, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 30 */ { kind: 'if', file, line: 165, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
-  /* 31 */ { kind: 'if', file, line: 167, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
-  /* 32 */ { kind: 'assign', file, line: 173, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 33 */ { kind: 'if', file, line: 174, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
-  /* 34 */ { kind: 'assign', file, line: 174, column: 53, text: 'definition := planned', field: 'definition' },
-  /* 35 */ { kind: 'if', file, line: 175, column: 8, text: 'job.task != taskMonitor' },
-  /* 36 */ { kind: 'assign', file, line: 176, column: 7, text: 'died := false', field: 'died' },
-  /* 37 */ { kind: 'assign', file, line: 177, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 38 */ { kind: 'assign', file, line: 203, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 39 */ { kind: 'assign', file, line: 204, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 40 */ { kind: 'assign', file, line: 207, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 41 */ { kind: 'assign', file, line: 208, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 42 */ { kind: 'when', file, line: 220, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 43 */ { kind: 'assign', file, line: 221, column: 5, text: 'fails := true', field: 'fails' },
-  /* 44 */ { kind: 'assign', file, line: 260, column: 13, text: 'fails := true', field: 'fails' },
-  /* 45 */ { kind: 'when', file, line: 262, column: 10, text: 'active', reason: 'it does not run' },
-  /* 46 */ { kind: 'assign', file, line: 264, column: 5, text: 'died := true', field: 'died' },
-  /* 47 */ { kind: 'assign', file, line: 265, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 48 */ { kind: 'when', file, line: 269, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 49 */ { kind: 'assign', file, line: 270, column: 5, text: 'died := false', field: 'died' },
-  /* 50 */ { kind: 'assign', file, line: 271, column: 5, text: 'active := true', field: 'active' },
-  /* 51 */ { kind: 'assign', file, line: 272, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 184, column: 8, text: 'job.task in { taskStart, taskStop }' },
+  /* 1 */ { kind: 'assign', file, line: 185, column: 7, text: 'address := job.task == taskStart', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 200, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 227, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 228, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'assign', file, line: 229, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
+  /* 6 */ { kind: 'if', file, line: 232, column: 8, text: 'failing' },
+  /* 7 */ { kind: 'assign', file, line: 233, column: 7, text: 'fails := false', field: 'fails' },
+  /* 8 */ { kind: 'if', file, line: 238, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 9 */ { kind: 'assign', file, line: 239, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 10 */ { kind: 'if', file, line: 240, column: 10, text: 'unconfirmed == 0' },
+  /* 11 */ { kind: 'where', file, line: 259, column: 15, text: 't == taskStart' },
+  /* 12 */ { kind: 'where', file, line: 260, column: 15, text: 't == taskPromote' },
+  /* 13 */ { kind: 'where', file, line: 261, column: 15, text: 't == taskDemote' },
+  /* 14 */ { kind: 'where', file, line: 262, column: 15, text: 't == taskStop' },
+  /* 15 */ { kind: 'assign', file, line: 265, column: 5, text: 'active := task != taskStop', field: 'active' },
+  /* 16 */ { kind: 'assign', file, line: 266, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
+  /* 17 */ { kind: 'when', file, line: 141, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 18 */ { kind: 'assign', file, line: 142, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 19 */ { kind: 'assign', file, line: 143, column: 5, text: 'active := false', field: 'active' },
+  /* 20 */ { kind: 'assign', file, line: 144, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 21 */ { kind: 'assign', file, line: 145, column: 5, text: 'address := false', field: 'address' },
+  /* 22 */ { kind: 'assign', file, line: 146, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 23 */ { kind: 'assign', file, line: 147, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 24 */ { kind: 'when', file, line: 148, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 25 */ { kind: 'if', file, line: 153, column: 8, text: 'active' },
+  /* 26 */ { kind: 'assign', file, line: 155, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 27 */ { kind: 'if', file, line: 157, column: 8, text: 'job.name == "address"' },
+  /* 28 */ { kind: 'if', file, line: 161, column: 8, text: 'job.name != "web" and job.task != taskStart' },
+  /* 29 */ { kind: 'when', file, line: 164, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 30 */ { kind: 'if', file, line: 167, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
+  /* 31 */ { kind: 'if', file, line: 169, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
+  /* 32 */ { kind: 'assign', file, line: 175, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 33 */ { kind: 'if', file, line: 176, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
+  /* 34 */ { kind: 'assign', file, line: 176, column: 53, text: 'definition := planned', field: 'definition' },
+  /* 35 */ { kind: 'if', file, line: 177, column: 8, text: 'job.task != taskMonitor' },
+  /* 36 */ { kind: 'assign', file, line: 178, column: 7, text: 'died := false', field: 'died' },
+  /* 37 */ { kind: 'assign', file, line: 179, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 38 */ { kind: 'assign', file, line: 205, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 39 */ { kind: 'assign', file, line: 206, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 40 */ { kind: 'assign', file, line: 209, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 41 */ { kind: 'assign', file, line: 210, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 42 */ { kind: 'when', file, line: 222, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 43 */ { kind: 'assign', file, line: 223, column: 5, text: 'fails := true', field: 'fails' },
+  /* 44 */ { kind: 'assign', file, line: 269, column: 13, text: 'fails := true', field: 'fails' },
+  /* 45 */ { kind: 'when', file, line: 271, column: 10, text: 'active', reason: 'it does not run' },
+  /* 46 */ { kind: 'assign', file, line: 273, column: 5, text: 'died := true', field: 'died' },
+  /* 47 */ { kind: 'assign', file, line: 274, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 48 */ { kind: 'when', file, line: 278, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 49 */ { kind: 'assign', file, line: 279, column: 5, text: 'died := false', field: 'died' },
+  /* 50 */ { kind: 'assign', file, line: 280, column: 5, text: 'active := true', field: 'active' },
+  /* 51 */ { kind: 'assign', file, line: 281, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -855,7 +864,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: 'f0fb856cc54c0acabf5c890b21193ea210a8bdb4c002e053d736b4c9e0e3bd0c',
+  hash: '4ddc5f9f7b039e96fb5a99e0aeb4b0460411452a898eb59a2edb3728aaa32a9f',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -932,7 +941,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:296 */
+/** spec/cluster/models/world.mu:305 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -1012,18 +1021,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:325 */
+/** spec/cluster/models/world.mu:334 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '326:66'), '326:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '335:66'), '335:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:322 */
+/** spec/cluster/models/world.mu:331 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1033,9 +1042,9 @@ function replace(x: ConsoleWork, given2: Cluster): void {
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:321) */
+/** Each change of parameters has its own label. (spec/cluster/models/world.mu:330) */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '321:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '330:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -1049,9 +1058,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 297, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 326, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 326, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 306, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 335, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 335, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1066,13 +1075,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:286)
+ * (spec/cluster/models/world.mu:295)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: '64d182148d928665cc7724a0482b57dad1c16e10d9942cd29b67b6783e1970c9',
+  hash: '1228229208925861b8debe69636acc391d9d850a95a09e010163982a1ca6cba9',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1126,7 +1135,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:337 */
+/** spec/cluster/models/world.mu:346 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1135,13 +1144,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:340 */
+/** spec/cluster/models/world.mu:349 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== taskStart || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:341 */
+/** spec/cluster/models/world.mu:350 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1153,9 +1162,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 338, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 340, column: 49, text: 'job.task != taskStart or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 341, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 347, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 349, column: 49, text: 'job.task != taskStart or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 350, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1167,12 +1176,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:333 */
+/** spec/cluster/models/world.mu:342 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '89eaadc44bafdbdc821be8ca49e07cd77ad0545b8d5654ca92e1f1afc9e1a899',
+  hash: '6b27a078a7c1db2205131a9af6d89af62671d1bfe0546fffb80d929cc2dd3b91',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

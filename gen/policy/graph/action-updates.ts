@@ -1,10 +1,11 @@
 // Written by `npm run gen` from spec/policy/graph/action-updates.mu. Do not edit.
 
-import { alter, append, given } from '../../../src/core/ops.ts'
+import { alter, append, concat, given, size } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
-import { maker } from '../../../src/core/value.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, maker } from '../../../src/core/value.ts'
 import { latestAction } from '../../policy/actions/actions.ts'
-import type { Cause } from '../../policy/actions/causes.ts'
+import { type Cause, CauseShape } from '../../policy/actions/causes.ts'
 import { withThisColocations } from '../../policy/constraints/colocations.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Action, type Task, type Work_, promoted, topOf } from '../../policy/state.ts'
@@ -15,12 +16,23 @@ import { type Action, type Task, type Work_, promoted, topOf } from '../../polic
  */
 
 const file = 'spec/policy/graph/action-updates.mu'
-const { itemAt, nested, replaceAt } = partialOps(file)
+const { itemAt, nested, replaceAt, round } = partialOps(file)
+
+/** A start or promotion that a colocation blocks. (spec/policy/graph/action-updates.mu:53) */
+export type Blockage = Rec & { readonly action: number; readonly cause: Cause }
+
+export const BlockageShape: RecordShape = {
+  kind: 'record',
+  name: 'Blockage',
+  tag: false,
+  fields: [{ name: 'action', shape: { kind: 'int' } }, { name: 'cause', shape: CauseShape }],
+}
 
 const ByRequired$ = maker<Cause>('kind', 'action')
 const ByUnrunnable$ = maker<Cause>('kind', 'action')
 const ByUnmigratable$ = maker<Cause>('kind', 'action')
 const ByColocation$ = maker<Cause>('kind', 'resource')
+const Blockage$ = maker<Blockage>('action', 'cause')
 
 /**
  * The reason to record for `a`. An existing reason is kept, and none is added if both actions belong to one resource.
@@ -66,17 +78,12 @@ export function blockBy(work: Work_, a: number, other: number): Work_ {
  * (spec/policy/graph/action-updates.mu:37)
  */
 export function makeUnrunnable(work: Work_, a: number, reason: Cause | null): Work_ {
-  return nested(
-    () => {
-      if (!itemAt(work.actions, a, '38:10').runnable) {
-        return work
-      }
-      return blockDependents(
-        replaceAction(work, a, alter(itemAt(work.actions, a, '39:49'), { runnable: false, reason })),
-        a,
-      )
-    },
-    '37:1',
+  if (!itemAt(work.actions, a, '38:10').runnable) {
+    return work
+  }
+  return blockDependents(
+    replaceAction(work, a, alter(itemAt(work.actions, a, '39:49'), { runnable: false, reason })),
+    a,
   )
 }
 
@@ -97,73 +104,90 @@ export function makeUnmigratable(work: Work_, a: number, other: number): Work_ {
 
 /**
  * If `a` is an unrunnable start or promotion, blocks the mandatory dependents of its outermost resource.
- * (spec/policy/graph/action-updates.mu:53)
+ * (spec/policy/graph/action-updates.mu:56)
  */
 export function blockDependents(given2: Work_, a: number): Work_ {
-  return nested(
-    () => {
-      const action = itemAt(given2.actions, a, '54:16')
-      const task = action.task
-      if (action.runnable || task !== 'Start' && task !== 'Promote') {
-        return given2
-      }
-      const r = action.resource
-      if (r === null) return given2
-      return blockDependentsOf(
-        given2,
-        itemAt(given2.resources, r, '59:41').bundle ?? topOf(given2, r),
-        task,
-        ByColocation$({ kind: 'ByColocation', resource: r }),
-      )
-    },
-    '53:1',
+  return blockEach(given2, blockagesBy(given2, a))
+}
+
+/**
+ * Blocks these actions and their dependents, depth first. A chain of colocations can be too long for recursion.
+ * (spec/policy/graph/action-updates.mu:59)
+ */
+export function blockEach(work: Work_, blockages: List<Blockage>): Work_ {
+  let work2: Work_ = work
+  let due: List<Blockage> = blockages
+  const limit = size(work2.actions)
+  for (let turn = 0; size(due) !== 0; turn++) {
+    round(turn, limit, '61:3')
+    const next = itemAt(due, 0, '62:16')
+    const action = itemAt(work2.actions, next.action, '63:18')
+    work2 = replaceAction(work2, next.action, alter(action, { runnable: false, reason: action.reason ?? next.cause }))
+    due = concat(
+      blockagesBy(work2, next.action),
+      new List<Blockage>(due.items.filter(one => one.action !== next.action)),
+    )
+  }
+  return work2
+}
+
+/** The runnable actions that `a` blocks directly. (spec/policy/graph/action-updates.mu:70) */
+export function blockagesBy(work: Work_, a: number): List<Blockage> {
+  const action = itemAt(work.actions, a, '71:16')
+  const task = action.task
+  if (action.runnable || task !== 'Start' && task !== 'Promote' || action.resource === null) {
+    return List.of<Blockage>()
+  }
+  const r = action.resource ?? 0
+  return blockagesBelow(
+    work,
+    itemAt(work.resources, r, '75:31').bundle ?? topOf(work, r),
+    task,
+    ByColocation$({ kind: 'ByColocation', resource: r }),
   )
 }
 
 /**
- * Blocks the mandatory dependents of `top`, provided that the task is unrunnable for all its members.
- * (spec/policy/graph/action-updates.mu:64)
+ * Those of the mandatory dependents of `top`, provided that the task is unrunnable for all its members.
+ * (spec/policy/graph/action-updates.mu:79)
  */
-export function blockDependentsOf(work: Work_, top: number, task: Task, cause: Cause): Work_ {
-  return nested(
-    () => {
-      let work2: Work_ = work
-      const possible = itemAt(work2.resources, top, '66:17').members.items.some(
-        m => given(
-          latestAction(work2, m, task, null),
-          it => it !== null ? itemAt(work2.actions, it, '68:20').runnable : true,
-        )
-      )
-      if (possible) {
-        return work2
-      }
-      for (const i of withThisColocations(work2, top).items) {
-        const c = itemAt(work2.colocations, i, '73:13')
-        if (c.score >= infinity && (task === 'Start' || c.primaryRole === promoted)) {
-          work2 = blockTask(work2, c.dependent, c.dependentRole === promoted ? 'Promote' : 'Start', cause)
-        }
-      }
-      return work2
-    },
-    '64:1',
+export function blockagesBelow(work: Work_, top: number, task: Task, cause: Cause): List<Blockage> {
+  const possible = itemAt(work.resources, top, '81:17').members.items.some(
+    m => given(latestAction(work, m, task, null), it => it !== null ? itemAt(work.actions, it, '83:24').runnable : true)
   )
+  if (possible) {
+    return List.of<Blockage>()
+  }
+  let blocked: List<Blockage> = List.of<Blockage>()
+  for (const i of withThisColocations(work, top).items) {
+    const c = itemAt(work.colocations, i, '89:13')
+    if (c.score >= infinity && (task === 'Start' || c.primaryRole === promoted)) {
+      blocked = concat(
+        blocked,
+        blockagesOf(work, c.dependent, c.dependentRole === promoted ? 'Promote' : 'Start', cause),
+      )
+    }
+  }
+  return blocked
 }
 
-/** Makes a task unrunnable for a resource and all its members. (spec/policy/graph/action-updates.mu:81) */
-export function blockTask(work: Work_, r: number, task: Task, cause: Cause): Work_ {
+/**
+ * The runnable actions with this task, of a resource and all its members.
+ * (spec/policy/graph/action-updates.mu:98)
+ */
+export function blockagesOf(work: Work_, r: number, task: Task, cause: Cause): List<Blockage> {
   return nested(
     () => {
-      let work2: Work_ = work
-      for (const a of itemAt(work2.acts, r, '82:12').items) {
-        if (itemAt(work2.actions, a, '83:8').task === task) {
-          work2 = makeUnrunnable(work2, a, itemAt(work2.actions, a, '84:44').reason ?? cause)
-        }
+      let all: List<Blockage> = new List<Blockage>(
+        itemAt(work.acts, r, '101:14').items.filter(
+          a => itemAt(work.actions, a, '102:11').task === task && itemAt(work.actions, a, '102:44').runnable
+        ).map(a => Blockage$({ action: a, cause })),
+      )
+      for (const m of itemAt(work.resources, r, '104:12').members.items) {
+        all = concat(all, blockagesOf(work, m, task, cause))
       }
-      for (const m of itemAt(work2.resources, r, '87:12').members.items) {
-        work2 = blockTask(work2, m, task, cause)
-      }
-      return work2
+      return all
     },
-    '81:1',
+    '98:1',
   )
 }

@@ -427,7 +427,7 @@ export const Planner: Machine<PlannerConfig, PlannerState, { hears: Schedule, em
   kind: 'machine',
   name: 'Planner',
   module: 'policy/models/plans',
-  hash: '0c4a53dcdaa0e5726a33ac8adeb9e0b2831b01151109c9fa521b80bc52a54b35',
+  hash: '055061c8883cb22bdea38d37d911472e0f18a47db123318b1e0bdf3801520964',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -246,7 +246,7 @@ export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   kind: 'machine',
   name: 'CibChooser',
   module: 'policy/models/small-cibs',
-  hash: '4d8786a6ae7f93565ec1241b929208a3e06d446f6c08a61512e891d7faa8ce72',
+  hash: '4e120950d6655e363d13e8ac1bf64bfe9e0874d54b068e1690ad79d1b110cb4d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '9670019393adfb4587c9ac779a3be0b7e49ec5358612805d968c40033996b1c9',
+  hash: '4771eb2b20914dc0b9a6fad574baa8217f91703a1f1ef38ebdf1e07c03fd0575',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '03bf3f1c849b9deef503b3ae5e760f64c0a42d9fb73e5457e00e8fc3a1cffcf0',
+  hash: '1ee7efd06c2a860d8e0cf4ed08bccd15bfba6a5dbed653818ef28b3ff07e0d40',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '048e5e318aa3fe5460ad6dc882cb314cb8422fb2ae052a34cdc30933285e2ca0',
+  hash: '8835881efc5cf7f129b24103ec39186175db1fa2f12a974a92cbe00a25117137',
   config: settings.fields,
   phases: [],
   state: rules.state,

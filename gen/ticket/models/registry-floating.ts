@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '0527b72fee270fbf92bc0973fefba72fc5739262ba28971fb068d0a50bfb2845',
+  hash: '324e95fad7bca41d189f9d3aadc9fa61c4947bcf10a0accc9948704a4a20516f',
   config: settings.fields,
   phases: [],
   state: rules.state,

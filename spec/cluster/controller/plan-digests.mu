@@ -23,9 +23,12 @@ part of Controller {
   /// Limits the rate of new rings if the difference persists.
   timer ringRenewal = 1s
 
-  routine sendDigest(planned: map<int, Step>) {
+  /// The fallback must differ from a plan with the same steps, because the members would go on differently. A marker sees to that.
+  routine sendDigest(planned: map<int, Step>, isFallback: bool) {
     when config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1 else "no member would compare it"
-    let digest = digestOfPlan({ id: DigestedStep(command: s.command, after: s.after) for id, s in planned })
+    var compared = { id: DigestedStep(command: s.command, after: s.after) for id, s in planned }
+    if isFallback { compared[-1] := DigestedStep(command: PseudoAction, after: {}) }
+    let digest = digestOfPlan(compared)
     expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }
     emit Announce(msg: PlanDigest(ring, digest: digest))
   }

@@ -8,6 +8,7 @@ use cluster/calendar: datedParameters
 use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, jobFor, withOutdatedParameters
 use cluster/fence-levels: barredOn
 use cluster/peers: asOnline, isClean, withNodeHistory
+use cluster/planner/fallback: barredWithoutPlan
 use cluster/progress: indexOf
 use cluster/restarts: changesPromotionScores, hostsWithChanges, restartsUnderWay
 use cluster/steps: withHostsRemapped, runScheduler
@@ -42,7 +43,8 @@ part of Controller {
   /// because the current transition may be missing or aborted.
   routine orderFencing(node: Node, action: text, origin: Node, undelayed: bool) {
     let unusable = match place() {
-      Some(h) => barredOn(runScheduler(replica.cluster.cib).work, h)
+      Some(h) =>
+        attempt(barredOn(runScheduler(replica.cluster.cib).work, h)) ?? barredWithoutPlan(replica.cluster.cib, h)
       None => { r.name for r in replica.cluster.cib.resources }
     }
     let request = requestFor(
@@ -116,7 +118,7 @@ part of Controller {
     roles := roles & (keys(cluster.hosts) + members)
     // A member may have entered the CIB, and `on-fail` may have changed.
     reconcileRoles(keys(cluster.hosts))
-    probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))
+    probeAgain(attempt(inactiveAndManagedAgain(before, replica.cluster.cib)) ?? { r.name for r in before.resources })
     // Record in the replica the probes that each member now starts in `probeInherited`.
     for n, h in cluster.hosts & keys(reports) {
       for job in { j for j in reports[n].unprobed where j.name in changed or not isConfigured(j, cluster.cib) } {

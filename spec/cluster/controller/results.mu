@@ -29,7 +29,7 @@ part of Controller {
         let previous = lastAction(outcomesOf(hostHistory(h), job))
         setHostHistory(h, afterResult(hostHistory(h), job, notBackdated(job, ending)))
         updateRole(from, job, ending)
-        replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)
+        noteDate(from, job, ending)
         let command: StepCommand = RunOperation(host: h, job: job)
         let mine = get(index.flying, command) ?? {}
         let reprobe = exists id in mine: isReprobe(steps[id])

@@ -32,7 +32,7 @@ part of Controller {
       satellites,
       unclean: { n for h, n in remotes where not isClean(cib.nodes[h]) },
       acting: quorum() or optionsOf(cib).noQuorumPolicy == Ignore,
-      wait: durationValue(settings(), "satellite-grace", 20_000) * 1ms,
+      wait: max(0, durationValue(settings(), "satellite-grace", 20_000)) * 1ms,
       redefined: redefined
     )
   }

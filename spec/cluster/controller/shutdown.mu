@@ -10,8 +10,11 @@ use cluster/peers: activeIn
 use cluster/messages: SubmitRequest, RequestAnswered, ShutdownEscalated, Drain, booleanValue, shutdownBarrierId
 
 part of Controller {
-  /// The `shutdown-escalation` property.
-  fn patience(): duration = durationValue(settings(), "shutdown-escalation", 1_200_000) * 1ms
+  /// The `shutdown-escalation` property. A value that leaves no time for a stop counts as the default.
+  fn patience(): duration {
+    let given = durationValue(settings(), "shutdown-escalation", 0)
+    return if given > 0 then given * 1ms else 1_200s
+  }
 
   on SubmitRequest(order) {
     when order == RequestShutdown else "the request is not a shutdown"

@@ -40,6 +40,7 @@ part of Controller {
     carried := {}
     neverQuorate := {}
     roleReports := {}
+    unableToPlan := {}
     if not config.carriesRoles { roles := {} }
     cancel startupTimeout
   }
@@ -106,6 +107,7 @@ part of Controller {
     sendCarryover()
     reportIfNeverQuorate()
     reportRoles()
+    reportIfUnableToPlan()
     emit Announce(msg: StateReport(ring, report: mine))
   }
 
@@ -169,7 +171,7 @@ part of Controller {
     doubted := doubts
     rememberDoubts(memory, cib, doubts, members)
     doubts := {}
-    cib.now := max([r.now for _, r in reports])
+    cib.now := max([r.now for n, r in reports where keepsTime(n)])
     cib.panics := exists _, r in reports: r.panics
     cib.coordinator := get(replica.cluster.hosts, min(members))
     replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })

@@ -16,6 +16,8 @@ use cluster/cleanup: CleanupRequest, covers
 use cluster/shutdown-locks: cleanupEndsLock, ShutdownLocks, datedAt, expiredAt, expiriesOf
 use cluster/messages: Announce, Carryover, ClockRead, ReadClock
 use cluster/outcomes: AgentResult, Job, failed
+use cluster/failure-dates: hasFailureAt, withFailuresRedated
+use cluster/versions: seniorClockProtocol
 
 part of Controller {
   state {
@@ -30,11 +32,17 @@ part of Controller {
     awaitingTime: bool = false
     /// The time at which the next failure of the current transition expires.
     nextExpiry: int? = None
+    /// For each node, the dates that `notBackdated` has given its failures, each with the date that the node had reported.
+    postdated: map<Node, map<int, int>> = {}
   }
   /// The senior's next reading. It comes at least once a minute, since the clock may be set, or its zone's offset may change.
   timer nextReading = 60s
 
   fn senior(): Node = first([n for n in keys(reports) by reports[n].since, n]) ?? self
+  /// Whether a node's clock can advance the cluster's time. In earlier releases any node's could.
+  fn keepsTime(node: Node): bool = ringProtocol < seniorClockProtocol or node == senior()
+  fn sendsTicks(): bool =
+    if ringProtocol < seniorClockProtocol then first(members) == Some(self) else phase == Acting and self == senior()
   /// A CIB with its date rules evaluated at the cluster's time.
   fn atClusterTime(cib: Cib): Cib = evaluatedAt(cib, time ?? timeOfCompilation)
 
@@ -78,7 +86,8 @@ part of Controller {
     if awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {} {
       emit Announce(msg: TimeReached(ring, reading: reading))
     }
-    if isExpiryDue(reading.utc) { emit Announce(msg: ClockTick(now: reading.utc)) }
+    let isSetBack = ringProtocol >= seniorClockProtocol and reading.utc < cib.now
+    if isExpiryDue(reading.utc) or isSetBack { emit Announce(msg: ClockTick(now: reading.utc)) }
     let expiring = { t for t in { nextExpiry ?? 0 } where t > reading.utc }
     when calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {} else "nothing depends on the time"
     let upcoming = upcomingChanges(cib, now) + { t for _, t in expiriesOf(cib, dated) where t > now.utc }
@@ -103,6 +112,33 @@ part of Controller {
   /// Dates a failure no earlier than the cluster's time. If its node's clock is behind, it would otherwise expire before any recovery.
   fn notBackdated(job: Job, ending: AgentResult): AgentResult =
     if failed(job, ending) then ending with { at: max(ending.at, replica.cluster.cib.now) } else ending
+
+  /// Takes the date of a result into account, once the history has it.
+  routine noteDate(node: Node, job: Job, ending: AgentResult) {
+    let now = replica.cluster.cib.now
+    if keepsTime(node) { replica.cluster.cib.now := max(now, ending.at) }
+    when ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now
+      else "the result has kept its date"
+    let history = hostHistory(replica.cluster.hosts[node])
+    postdated[node] :=
+      { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) }
+        + { now: ending.at }
+  }
+
+  /// If the senior's clock was ahead and has been corrected, the failures that got their dates from it follow.
+  routine takeBackDates(now: int) {
+    for node, dates in postdated & keys(replica.cluster.hosts) {
+      let h = replica.cluster.hosts[node]
+      for date, reported in dates {
+        let corrected = max(reported, now)
+        if corrected < date {
+          setHostHistory(h, withFailuresRedated(hostHistory(h), date, corrected))
+          postdated[node] := postdated[node] - { date } + { corrected: reported }
+          abortTransition("a failure expires earlier")
+        }
+      }
+    }
+  }
 
   // ---------------------------------------------------------------- shutdown locks
 

@@ -12,13 +12,13 @@ use cluster/fencer: Request
 use cluster/gate/memory: rememberTransition
 use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf
 use cluster/peers: activeIn, asShutDown, isOnline
-use cluster/planner: PlanInput, TransitionPlan, planTransition
+use cluster/planner: PlanInput, TransitionPlan
 use cluster/planner/replanning: monitorCancelled, replansAtStep
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
 use cluster/cleanup: ownProbesDue, replacedAgents
 use cluster/reload: comparisonsDue
 use cluster/roster: rosterOf
-use cluster/steps: fencingIn, hostOf, isUnblocked, readySteps, taskOf, unabortable
+use cluster/steps: Step, defaultOperationTimeout, fencingIn, hostOf, isUnblocked, readySteps, taskOf, unabortable
 use cluster/ticket-loss: mayHave, mayRunWithoutTicket, isVacated, underDeadman, withoutTicket
 use cluster/versions: deadManProtocol, identityProtocol, rolesProtocol, unfencingProtocol
 use cluster/rejoining: unfencingFirst
@@ -222,7 +222,9 @@ part of Controller {
 
   routine computeTransition() {
     let input = planInput()
-    let plan = planTransition(input)
+    let planned = tryToPlan(input)
+    if planned == None { beginFallback(input) }
+    when planned is Some(plan) else "a member cannot plan"
     if plan.begins {
       memory := input.memory
       beginTransition(plan, input.urgent or plan.bypassesFencing)
@@ -233,16 +235,20 @@ part of Controller {
     }
   }
 
-  routine beginTransition(plan: TransitionPlan, urgent: bool) {
-    let work = plan.transition.work
-    sendDigest(plan.steps)
+  routine beginSteps(planned: map<int, Step>, isFallback: bool) {
+    sendDigest(planned, isFallback)
     aborted := false
     restarting := {}
     refusals := []
-    steps := plan.steps
+    steps := planned
     index := indexOf(steps)
     due := keys(steps)
     backlog := {}
+  }
+
+  routine beginTransition(plan: TransitionPlan, urgent: bool) {
+    let work = plan.transition.work
+    beginSteps(plan.steps, false)
     doubted := plan.doubted
     exposed := doubted != {} and hasUnfenced(plan.graph, work)
     routes := routesOf(steps, work)
@@ -272,11 +278,17 @@ part of Controller {
     )
   }
 
+  /// A timeout that is not positive counts as that of an operation without one.
+  fn fencingTimeout(): int {
+    let given = durationValue(settings(), "fencing-timeout", durationValue(settings(), "stonith-timeout", 60_000))
+    return if given > 0 then given else defaultOperationTimeout
+  }
+
   fn requestFor(host: int, action: text): Request =
     Request(
       name: replica.cluster.cib.nodes[host].name,
       action: action,
-      timeout: durationValue(settings(), "fencing-timeout", durationValue(settings(), "stonith-timeout", 60_000)),
+      timeout: fencingTimeout(),
       delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
       barred: barred,
       succeeded: {}

@@ -18,12 +18,14 @@ use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff, placesOf
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
-use cluster/models/cibs: monitored, set, sized, value, withOption, withResourceOption
+use cluster/models/cibs: monitored, preferringB, set, sized, value, withOption, withResourceOption
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, Console, Die, Fail, FragileDisk, OperatorRequest, Trials, web
 
 /// Ten seconds pass on the clock of one node.
 signal Elapse
+/// The clock of one node is set a day ahead, or is corrected.
+signal StepClock
 /// The runtime's periodic tick.
 signal Tick
 /// An operator refreshes `web` on node 1.
@@ -37,13 +39,15 @@ machine WallClock {
   durable {
     elapsed: int = 0
     started: bool = false
+    isAhead: bool = false
   }
-  fn shown(): int = 1_000 + elapsed
+  fn shown(): int = 1_000 + elapsed + (if isAhead then 86_400 else 0)
   on start {
     if started { elapsed := elapsed - config.setBack }
     started := true
   }
   on Elapse { elapsed := elapsed + 10 }
+  on StepClock { isAhead := not isAhead }
   on Tick { emit Clock(now: shown()) }
   on ReadClock { emit ClockRead(reading: LocalTime(utc: shown(), offset: 0)) }
   on RefreshFirst {
@@ -218,6 +222,33 @@ model FailureExpires of ClusterGuarantees {
   always eventually expires: 1.elapsed == 0 or 1.own.failures == []
   sometimes forgiven: 1.hasFailed and 1.Trials.active and 1.idle and 1.own.failures == []
   expect holds, distinct 63
+}
+
+/// The results of node 2 are dated a day ahead. The failure on node 1, the senior, expires on time.
+model JuniorClockAhead of FailureExpires {
+  nodes members { Trials { ahead: { 2 } } }
+  always seniorsTime: 1.replica.cluster.cib.now <= 1.shown
+  expect holds, distinct 63
+}
+
+/// The senior's clock is a day ahead for a while. Once it is corrected, the failure on node 2 has its own date again.
+model SeniorClockAhead of ClusterGuarantees {
+  nodes members: 2 of Timed {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller {
+      initial: withResourceOption(monitored(preferringB(sized(2))), "failure-timeout", value("", None, Some(5_000)))
+    },
+    Trials { endTime: 1_000 }
+  }
+  nodes room: 1 of Rooms
+  world {
+    operator StepClock at { 1 } <= 2
+    operator Tick at { 1 } <= 1
+    operator Die at { 2 } <= 1
+  }
+  sometimes postdated: 1.postdated != {}
+  always eventually ownDate: 1.isAhead or forall f in 1.replica.cluster.cib.nodes[1].failures: f.last == Some(1_000)
+  expect holds, distinct 1_191
 }
 
 /// A monitor and a stop may fail. Node 1 then acts again only if a periodic tick has let their failures expire.

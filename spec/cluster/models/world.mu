@@ -109,6 +109,8 @@ machine Trials {
     primaries: set<Node> = {}
     /// The time that the results of `web` have. A failure at the time 0 never expires.
     endTime: int = 0
+    /// The nodes on which that time is a day later.
+    ahead: set<Node> = {}
   }
   /// The state of the machine itself. It is durable because it survives a killed daemon.
   durable {
@@ -243,7 +245,14 @@ machine Trials {
       else if failing then exitError
       else if job.task == taskMonitor then found
       else exitOk
-    emit AgentExited(job: job, ending: AgentResult(status: statusDone, code: code, at: config.endTime))
+    emit AgentExited(
+      job: job,
+      ending: AgentResult(
+        status: statusDone,
+        code: code,
+        at: config.endTime + (if self in config.ahead then 86_400 else 0)
+      )
+    )
   }
   routine act(task: text) {
     match task {

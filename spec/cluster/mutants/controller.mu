@@ -386,8 +386,7 @@ mutant TrustsFailedDemotion of Controller on LeaseFailedDemotion {
 
 /// A resource that was started by hand while it was unmanaged is not probed when it is managed again.
 mutant TrustsUnmanagedStop of Controller on StartedByHandAfterCleanup {
-  change `probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))` to `probeAgain(
-    inactiveAndManagedAgain(before, before))`
+  change `inactiveAndManagedAgain(before, replica.cluster.cib)` to `inactiveAndManagedAgain(before, before)`
   caught by noSecondStart
 }
 

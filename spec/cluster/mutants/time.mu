@@ -1,7 +1,8 @@
 /// Faults in the agreement on the time, and in shutdown locks.
 
 use cluster/controller: Controller
-use cluster/models/time: BanExpires, BanExpiresUnderFaults, ExpiryDuringFencing, LockExpires, LockHolds, WrongClockJoins
+use cluster/models/time: BanExpires, BanExpiresUnderFaults, ExpiryDuringFencing, JuniorClockAhead, SeniorClockAhead,
+  LockExpires, LockHolds, WrongClockJoins
 
 /// A new cluster evaluates its rules as of 1970 until the first reading arrives.
 mutant SchedulesBeforeReading of Controller on BanExpires {
@@ -56,4 +57,16 @@ mutant ExpiryWithdrawsFencing of Controller on ExpiryDuringFencing {
 mutant TrustsSlowClock of Controller on ExpiryDuringFencing {
   change `notBackdated(job, ending)` to `ending`
   caught by actsOnFailure
+}
+
+/// The result of any node advances the cluster's time, as it did up to 0.5.0.
+mutant AnyClockCounts of Controller on JuniorClockAhead {
+  change `or node == senior()` to `or true`
+  caught by seniorsTime
+}
+
+/// A failure keeps the date that it got from the senior's wrong clock.
+mutant KeepsWrongDate of Controller on SeniorClockAhead {
+  change `corrected < date` to `false`
+  caught by ownDate
 }

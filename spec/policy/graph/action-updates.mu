@@ -49,40 +49,58 @@ fn makeUnmigratable(work: SchedulerState, a: int, other: int): SchedulerState {
   )
 }
 
+/// A start or promotion that a colocation blocks.
+type Blockage = { action: int, cause: Cause }
+
 /// If `a` is an unrunnable start or promotion, blocks the mandatory dependents of its outermost resource.
-fn blockDependents(given: SchedulerState, a: int): SchedulerState {
-  let action = given.actions[a]
-  let task = action.task
-  if action.runnable or task != Start and task != Promote { return given }
-  return match action.resource {
-    None => given
-    Some(r) => blockDependentsOf(given, given.resources[r].bundle ?? topOf(given, r), task, ByColocation(r))
+fn blockDependents(given: SchedulerState, a: int): SchedulerState = blockEach(given, blockagesBy(given, a))
+
+/// Blocks these actions and their dependents, depth first. A chain of colocations can be too long for recursion.
+fn blockEach(inout work: SchedulerState, blockages: list<Blockage>) {
+  var due = blockages
+  while due != [] limit size(work.actions) {
+    let next = due[0]
+    let action = work.actions[next.action]
+    replaceAction(work, next.action, action with { runnable: false, reason: Some(action.reason ?? next.cause) })
+    due := blockagesBy(work, next.action) + [one for one in due where one.action != next.action]
   }
 }
 
-/// Blocks the mandatory dependents of `top`, provided that the task is unrunnable for all its members.
-fn blockDependentsOf(inout work: SchedulerState, top: int, task: Task, cause: Cause) {
+/// The runnable actions that `a` blocks directly.
+fn blockagesBy(work: SchedulerState, a: int): list<Blockage> {
+  let action = work.actions[a]
+  let task = action.task
+  if action.runnable or task != Start and task != Promote or action.resource == None { return [] }
+  let r = action.resource ?? 0
+  return blockagesBelow(work, work.resources[r].bundle ?? topOf(work, r), task, ByColocation(r))
+}
+
+/// Those of the mandatory dependents of `top`, provided that the task is unrunnable for all its members.
+fn blockagesBelow(work: SchedulerState, top: int, task: Task, cause: Cause): list<Blockage> {
   let possible =
     exists m in work.resources[top].members:
       match latestAction(work, m, task, None) {
-        Some(a) => work.actions[a].runnable
+        Some(other) => work.actions[other].runnable
         None => true
       }
-  if possible { return }
+  if possible { return [] }
+  var blocked: list<Blockage> = []
   for i in withThisColocations(work, top) {
     let c = work.colocations[i]
     if c.score >= infinity and (task == Start or c.primaryRole == promoted) {
-      blockTask(work, c.dependent, if c.dependentRole == promoted then Promote else Start, cause)
+      blocked := blocked + blockagesOf(work, c.dependent, if c.dependentRole == promoted then Promote else Start, cause)
     }
   }
+  return blocked
 }
 
-/// Makes a task unrunnable for a resource and all its members.
-fn blockTask(inout work: SchedulerState, r: int, task: Task, cause: Cause) {
-  for a in work.resourceActions[r] {
-    if work.actions[a].task == task {
-      work := makeUnrunnable(work, a, Some(work.actions[a].reason ?? cause))
-    }
-  }
-  for m in work.resources[r].members { blockTask(work, m, task, cause) }
+/// The runnable actions with this task, of a resource and all its members.
+fn blockagesOf(work: SchedulerState, r: int, task: Task, cause: Cause): list<Blockage> {
+  var all = [
+    Blockage(action: a, cause: cause)
+    for a in work.resourceActions[r]
+    where work.actions[a].task == task and work.actions[a].runnable
+  ]
+  for m in work.resources[r].members { all := all + blockagesOf(work, m, task, cause) }
+  return all
 }

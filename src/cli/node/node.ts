@@ -152,7 +152,7 @@ async function configureStack(
     ...(satelliteList && { Parent: parentConfig(satelliteList) }),
     ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
     ...(cluster && {
-      Controller: { initial: cluster, comparesPlans: true, carriesRoles: true },
+      Controller: { initial: cluster, comparesPlans: true, carriesRoles: true, survivesFailedPlans: true },
       Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
     }),
   })

@@ -5,7 +5,7 @@ const infinity = 1_000_000
 /** Clamps a number, so that the scheduler's sums stay exact. */
 function bounded(number: number): number {
   const largest = 2 ** 46
-  return number > largest ? largest : number < -largest ? -largest : number
+  return number > largest ? largest : number < -largest ? -largest : number + 0
 }
 
 /** The whole number that a text begins with, as strtoll finds it. */
@@ -68,6 +68,12 @@ export function readMs(text: string): number | null {
   const found = /^\s*([+-]?\d+)(?:\.\d*)?\s*([a-z]*)\s*$/i.exec(text)
   const unit = lookUp(units, found?.[2])
   return found && unit !== undefined ? bounded(Math.trunc(Number(found[1]) * unit)) : null
+}
+
+/** Parses a timeout, which must be positive, and must fit a timer. */
+export function readTimeout(text: string): number | null {
+  const ms = readMs(text) ?? 0
+  return ms > 0 ? Math.min(ms, 2 ** 31 - 1) : null
 }
 
 /** These numbers equal the role constants of `spec/policy/state.mu`. */

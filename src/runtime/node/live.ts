@@ -29,6 +29,7 @@ interface LiveOptions
 /** The services receive signals in this order, and shut down in the reverse order. */
 const services: readonly service.NodeService<LiveOptions>[] = [
   service.identity,
+  service.clock,
   service.configuration,
   service.cfg,
   service.watchdog,

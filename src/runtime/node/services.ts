@@ -28,6 +28,7 @@ import type { Transport } from '../ring/udp.ts'
 import { nodeLists } from '../satellites/listing.ts'
 import type { ParentService } from '../satellites/parent-service.ts'
 import { steeringService } from '../satellites/steering.ts'
+import { clockSteps } from './clock-steps.ts'
 import { type NodeDescriber, nodelistOf } from './cluster-files.ts'
 import { decisionLog, memberLog } from './logs.ts'
 import type { Nodes, Peers } from './peers.ts'
@@ -124,6 +125,8 @@ export interface WatchdogOptions {
 
 export const watchdog: NodeService<WatchdogOptions> = ({ daemon, host }, { watchdog }) =>
   watchdog ? [watchdogService(watchdog, host, daemon.log)] : []
+
+export const clock: NodeService = ({ daemon }) => [clockSteps(daemon.system.clock, daemon.log)]
 
 export const leave: NodeService = ({ daemon, host }) => [leaveService(host, daemon.system.clock)]
 

@@ -146,7 +146,12 @@ export function agentCalls(sources: Sources): AgentCalls {
         timeout: Number(meta.timeout ?? job.timeout),
         parameters: parametersFor(call, started?.parameters),
         // The expected exit code is for the controller.
-        meta: defined({ ...meta, op_target_rc: undefined, ...(notice && metaOf(notice)) }),
+        meta: defined({
+          ...(!call.planned && cloneMetaOf(task, recorded)),
+          ...meta,
+          op_target_rc: undefined,
+          ...(notice && metaOf(notice)),
+        }),
       }
       return { operation, delay: stored.first ? Math.min(Number(meta['start-delay'] ?? 0), longestStartDelay) : 0 }
     },
@@ -220,6 +225,13 @@ function refreshed(call: Call, job: Job, plan: Plan): Call {
 function parametersFor({ attributes, ofResource }: Call, started: Texts | undefined): Texts {
   const all = defined({ ...attributes.parameters, crm_feature_set: featureSet })
   return started ? new Map(recordedParameters(mapOf([...started]), mapOf([...all]), mapOf([...ofResource]))) : all
+}
+
+/** A stop or demotion without a plan gets the clone's attributes from the start, because agents validate them. */
+function cloneMetaOf(task: string, recorded: Operation | undefined): Values {
+  const names = /^(?:(?:clone|promot|master|globally)|notify$)/
+  const all = task === 'stop' || task === 'demote' ? [...(recorded?.meta ?? [])] : []
+  return Object.fromEntries(all.filter(([name]) => names.test(name)))
 }
 
 function defined(values: Values): Texts {

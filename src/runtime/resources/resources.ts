@@ -25,6 +25,7 @@ import { configurationOf } from './configuration.ts'
 import { localTime, type ResourceContext, seconds } from './context.ts'
 import { currentCib } from './current-cib.ts'
 import { departureRecorder } from './departure.ts'
+import { failedPlans } from './failed-plans.ts'
 import { fenceRequests } from './fence-requests.ts'
 import { fencing } from './fencing.ts'
 import { inheritance } from './inherited.ts'
@@ -120,6 +121,7 @@ export function createResources(options: ResourcesOptions): Resources {
     context,
   )
   const guards = safeguards(context, () => controller().ringProtocol)
+  const plans = failedPlans(controller, log)
   const sbd = sbdNodes(options.folder, context, {
     setOwn: attributes.setOwn,
     members: () => machineState(node, state(), 'Attributes')?.holders ?? [],
@@ -177,6 +179,7 @@ export function createResources(options: ResourcesOptions): Resources {
       manual,
       actions,
       guards,
+      plans,
       confirmations,
       timeZoneLog(controller, log),
       versionLog(context),
@@ -192,7 +195,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ]),
     requests: options.withTools?.(handlers, requests, options, context) ?? handlers,
     ask: requests.ask,
-    metrics: guards.metrics,
+    metrics: () => guards.metrics() + plans.metrics(),
     shutdown: hurried => {
       if (released) return undefined
       log('leaving', 'shutting down after the resources have stopped; a second SIGTERM exits at once')

@@ -25,6 +25,7 @@ import { ringName } from '../ring/ring-name.ts'
 import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { nameIn } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
+import { failedPlanNotes, lacksPlan } from './failed-plans.ts'
 import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { withNodesOf } from './node-names.ts'
@@ -154,6 +155,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
             ? []
             : `${name} has rejoined while it is being fenced. The fence device may still reset it`,
         ),
+      ...failedPlanNotes(controller),
       ...safeguardNotes(controller),
       ...namingNotes(node, state),
       ...fullDiskNotes(node, state),
@@ -184,7 +186,9 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
 }
 
 /** No transition is open or due. */
-export function isIdle({ phase, stale, partial, waits, held, unheard, steps }: ControllerState): boolean {
+export function isIdle(controller: ControllerState): boolean {
+  const { phase, stale, partial, waits, held, unheard, steps } = controller
+  if (lacksPlan(controller)) return false
   return phase === 'Acting' && !stale && !partial && !waits && !held && unheard.size === 0 && steps.size === 0
 }
 

@@ -3,7 +3,7 @@ import { type Device, mayReach, type Topology } from '../../../gen/cluster/fence
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
 import { List, rec, setOf } from '../../core/value.ts'
-import { readMs } from '../../formats/cib/data-types.ts'
+import { readTimeout } from '../../formats/cib/data-types.ts'
 import { hostListOf } from '../../policy/devices.ts'
 import { matchingLevels } from '../../policy/topology.ts'
 import { remappedIn } from './agents/fence-input.ts'
@@ -34,7 +34,7 @@ export async function topologyOf(
       plugs: setOf(plugs.map(one => one.toLowerCase())),
       provides: providedBy(cluster.cib, entry),
       remapped: remappedIn(parameters),
-      onTimeout: readMs(parameters.get('pcmk_on_timeout') ?? ''),
+      onTimeout: readTimeout(parameters.get('pcmk_on_timeout') ?? ''),
     })
     const device = deviceFor(settings, target.name.toLowerCase(), names, null)
     const abilities = mayReach(device) ? await abilitiesOf(type) : undefined

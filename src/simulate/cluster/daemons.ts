@@ -21,6 +21,7 @@ import { agentsOf } from './agents.ts'
 import { doubt, forgetDefinition } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
 import { withSeededKey } from './foreign-state.ts'
+import { withPlanErrors } from './plan-errors.ts'
 import { fileAt, registryHosts } from './registry-files.ts'
 import { simulatedReplication } from './replication.ts'
 import { membersIn, ringOptionsOf } from './ring-options.ts'
@@ -58,7 +59,10 @@ export function supervisor(world: World, spec: Spec): () => void {
     machine.units.map(unit => ({
       machine,
       unit,
-      start: unit === 'node' ? ringNode(world, spec, machine, connections) : boothMember(world, spec, machine),
+      start:
+        unit === 'node'
+          ? ringNode(world, withPlanErrors(world, machine, spec), machine, connections)
+          : boothMember(world, spec, machine),
     })),
   )
   const satellite: Start = process => {
@@ -191,6 +195,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
           initial: withSeededKey(conf === site.conf ? first : compiled(conf), keys),
           comparesPlans: true,
           carriesRoles: true,
+          survivesFailedPlans: true,
           takesProposals: world.setup.proposals === true,
           ...(!world.setup.booth && { window: 3 }),
         },

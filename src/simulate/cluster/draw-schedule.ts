@@ -7,8 +7,10 @@ import { drawMemberChanges } from './draw-member-changes.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
 import { drawStorageFaults } from './draw-storage.ts'
 import { drawTrouble } from './draw-trouble.ts'
+import { drawPlanErrors } from './plan-errors.ts'
 import { type Fault, isDaemonFault, type Kind, kinds, type Trigger } from './schedule.ts'
 import { arbitrator, namesIn, replica, type Setup, type SiteSetup, satelliteName } from './setup.ts'
+import { drawClockSteps } from './wrong-clocks.ts'
 
 /** Sets of fault kinds that interact. A seed's swarm consists of most of one set and a random subset of all kinds. */
 const mixes: readonly (readonly Kind[])[] = [
@@ -55,6 +57,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   faults.push(...drawLifeCycle(r.fork(30), setup, faults, duration))
   faults.push(...drawTrouble(r.fork(50), setup, duration))
   faults.push(...drawMemberChanges(r.fork(102), setup, duration))
+  faults.push(...drawPlanErrors(r.fork(60), setup, faults), ...drawClockSteps(r.fork(61), setup, faults))
   return admissible(setup, faults)
 }
 

@@ -7,6 +7,7 @@ import { type Watching, watchers } from '../sim-monitors.ts'
 import { clusterAt } from './daemon-state.ts'
 import type { Spec } from './daemons.ts'
 import { isIsolated } from './fabric.ts'
+import { plantedErrors } from './plan-errors.ts'
 import type { Unit } from './schedule.ts'
 import { replica } from './setup.ts'
 import { isDueToTrouble } from './trouble.ts'
@@ -47,6 +48,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   const siteSignals = new Set(perSite.flatMap(({ name }) => spec(name).hears.map(one => one.name)))
   const intersecting = new Set(world.sites.filter(hasMajorityQuorum))
   const unitsWithLostState = new Set<Unit>()
+  const isPlanted = plantedErrors(world)
   let excused = 0
 
   function sendSignal(watching: Watching | undefined, signal: object, at: number, text?: () => string): void {
@@ -110,6 +112,8 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
       if (kind === 'WriteTicket' || kind === 'DrainTicket') return signal => lease(machine, signal as WriteTicket)
       if (kind === 'ActivationRefused')
         return signal => isDueToTrouble(world, signal as ActivationRefused) || sendToSite(machine, signal)
+      if (kind === 'PlanFailed' || kind === 'PlansDiffer')
+        return signal => isPlanted(machine, kind) || sendToSite(machine, signal)
       const monitored = siteSignals.has(kind) && (kind === 'Execute' || !world.satellites.includes(machine))
       return monitored ? signal => sendToSite(machine, signal) : undefined
     },

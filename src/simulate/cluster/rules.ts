@@ -35,7 +35,8 @@ export function watchQuorum(world: World): void {
     handlerFor: (process, kind) => {
       if (!had.has(process.machine) || process.unit !== 'node') return undefined
       if (kind === 'Regular') return () => void entitled.delete(process)
-      if (kind === 'Planned') return () => void (isQuorate(process.machine) && entitled.add(process))
+      if (kind === 'Planned' || kind === 'FallbackBegun')
+        return () => void (isQuorate(process.machine) && entitled.add(process))
       if (kind === 'Execute') return signal => checkStart(process, signal as Execute)
       return kind === 'Survey' ? signal => checkFencing(process, (signal as { node?: NodeId }).node ?? 0) : undefined
     },

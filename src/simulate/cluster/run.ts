@@ -22,6 +22,7 @@ import { runSbd, watchAnnouncements } from './sbd.ts'
 import type { Fault } from './schedule.ts'
 import { membershipTime, type Setup } from './setup.ts'
 import { createWorld, type Violation, violate, type World } from './world.ts'
+import { watchClocks } from './wrong-clocks.ts'
 
 /** A trial and a fault schedule together determine a run. */
 export interface Trial {
@@ -74,7 +75,7 @@ export async function runSchedule(
   const dryRuns = watchDryRuns(world, contact, predict)
   const lifeCycle = runLifeCycle(world, contact)
   const operator = createOperator(world, dryRuns)
-  for (const watch of [watchQuorum, watchExecutors, watchBeliefs]) watch(world)
+  for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks]) watch(world)
   const convergence = watchConvergence(world, oracle, operator)
   const clients = runSatelliteClients(world, spec)
   observe?.(world)

@@ -42,7 +42,10 @@ export const lifeCycleKinds = [
 export const troubleKinds = ['agent-missing', 'confirm-stopped'] as const
 /** These kinds are drawn separately, for tickets with a lease. */
 export const memberKinds = ['edit-members', 'late-packets'] as const
+/** This kind is drawn separately, around another fault. */
+export const planKinds = ['plan-throws'] as const
 export type Kind = (
+  | typeof planKinds
   | typeof memberKinds
   | typeof troubleKinds
   | typeof lifeCycleKinds

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '306a1fa42d700db9159657955df4f2619cf017a44be8da5ea9d2ea9fc6bd0127',
+  hash: '15c71a53c6ed4af801bcf364325e9db906cca46ce01c3e202ab621647fb117e9',
   config: settings.fields,
   phases: [],
   state: rules.state,

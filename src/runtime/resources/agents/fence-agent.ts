@@ -1,5 +1,5 @@
 import { isSuccessfulExit, mayRetry, retryDelay } from '../../../../gen/cluster/fence-devices.ts'
-import { readMs, readNumber } from '../../../formats/cib/data-types.ts'
+import { readNumber, readTimeout } from '../../../formats/cib/data-types.ts'
 import { fenceInput, type Target } from './fence-input.ts'
 import { type ActionResult, codes, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
@@ -55,7 +55,7 @@ export async function runFenceAgent(
   control: RunControl,
 ): Promise<ActionResult> {
   const { action, parameters, target, declared } = request
-  const timeout = readMs(parameters.get(`pcmk_${action}_timeout`) ?? '') ?? request.timeout
+  const timeout = readTimeout(parameters.get(`pcmk_${action}_timeout`) ?? '') ?? request.timeout
   const attempts = readNumber(parameters.get(`pcmk_${action}_retries`) ?? '')
   const input = fenceInput(action, parameters, target, declared)
   const began = control.system.clock.now()

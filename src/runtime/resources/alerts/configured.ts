@@ -1,5 +1,5 @@
 import { emptyContext } from '../../../../gen/policy/values.ts'
-import { readBoolean, readMs } from '../../../formats/cib/data-types.ts'
+import { readBoolean, readTimeout } from '../../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import type { Document } from '../../../policy/document.ts'
 import { textsOf } from '../../../policy/parameters.ts'
@@ -30,7 +30,7 @@ export function alertsOf(document: Document): readonly Alert[] {
       const pairs = both('meta_attributes')
       if (pairs.some(([name, value]) => name === 'enabled' && readBoolean(value) === false)) return []
       const meta = new Map(pairs)
-      const timeout = readMs(meta.get('timeout') ?? '') ?? 0
+      const timeout = readTimeout(meta.get('timeout') ?? '') ?? 0
       return {
         id: alert.attributes.id ?? '',
         path: alert.attributes.path ?? '',

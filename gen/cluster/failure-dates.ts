@@ -1,0 +1,31 @@
+// Written by `npm run gen` from spec/cluster/failure-dates.mu. Do not edit.
+
+import { alter } from '../../src/core/ops.ts'
+import { List } from '../../src/core/value.ts'
+import { showsFailure } from '../cluster/history-entries.ts'
+import type { Own } from '../cluster/outcomes.ts'
+import type { Failures, History, Outcome } from '../policy/cib.ts'
+
+/** Reads and changes the dates of a node's failures, for `cluster/controller/time`. */
+
+/** spec/cluster/failure-dates.mu:5 */
+export function hasFailureAt(own: Own, date: number): boolean {
+  return own.failures.items.some(f => f.last === date) ||
+    own.histories.items.some(h => h.outcomes.items.some(o => showsFailure(o) && o.changed === date))
+}
+
+/** spec/cluster/failure-dates.mu:9 */
+export function withFailuresRedated(own: Own, from2: number, date: number): Own {
+  return alter(own, {
+    failures: new List<Failures>(own.failures.items.map(f => f.last === from2 ? alter(f, { last: date }) : f)),
+    histories: new List<History>(
+      own.histories.items.map(
+        h => alter(h, {
+          outcomes: new List<Outcome>(
+            h.outcomes.items.map(o => showsFailure(o) && o.changed === from2 ? alter(o, { changed: date }) : o),
+          ),
+        })
+      ),
+    ),
+  })
+}

@@ -1,0 +1,232 @@
+// Written by `npm run gen` from spec/cluster/models/failed-plans.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, Site } from '../../../src/core/machine.ts'
+import { alter, append, emptySet, size } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Ask,
+  AskShape,
+  type Cluster,
+  ClusterShape,
+  type Order,
+  type Reconfigured,
+  ReconfiguredShape,
+  type Synchronized,
+  SynchronizedShape,
+} from '../../cluster/messages.ts'
+import type { Constraint, Location, Ticket } from '../../policy/cib.ts'
+import { promoted, unknown_ } from '../../policy/state.ts'
+import type { Rule } from '../../policy/values.ts'
+
+/** A planner that fails, on all members or on one (`cluster/controller/failed-plans`). */
+
+const file = 'spec/cluster/models/failed-plans.mu'
+const { int, itemAt } = partialOps(file)
+
+/** An operator makes the CIB `unplannable`, or undoes that. (spec/cluster/models/failed-plans.mu:35) */
+export type ToggleCib = Rec & { readonly kind: 'ToggleCib' }
+
+/**
+ * This member's copy alone becomes `unplannable`, until the next change of the CIB.
+ * (spec/cluster/models/failed-plans.mu:37)
+ */
+export type SpoilCopy = Rec & { readonly kind: 'SpoilCopy' }
+
+export const ToggleCibShape: RecordShape = { kind: 'record', name: 'ToggleCib', tag: true, fields: [] }
+
+export const SpoilCopyShape: RecordShape = { kind: 'record', name: 'SpoilCopy', tag: true, fields: [] }
+
+const Known$ = maker<Rule>('kind', 'holds')
+const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
+const Places$ = maker<Constraint>('kind', '_1')
+const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
+const Needs$ = maker<Constraint>('kind', '_1')
+const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
+const Configure$ = maker<Order>('kind', 'cluster', 'changed')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
+
+/**
+ * A location for a resource that does not exist is a runtime error in the scheduler.
+ * (spec/cluster/models/failed-plans.mu:21)
+ */
+export function unplannable(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  const location = Location$({
+    name: 'l',
+    resource: 99,
+    role: unknown_,
+    rule: Known$({ kind: 'Known', holds: true }),
+    score: 1,
+    attribute: null,
+    discovery: 'always',
+  })
+  given3 = alter(given3, {
+    cib: alter(given3.cib, { constraints: append(given3.cib.constraints, Places$({ kind: 'Places', _1: location })) }),
+  })
+  return given3
+}
+
+/** spec/cluster/models/failed-plans.mu:167 */
+export function demotingAtLoss(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  given3 = alter(given3, {
+    cib: alter(given3.cib, {
+      constraints: append(
+        given3.cib.constraints,
+        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'demote' }) }),
+      ),
+    }),
+  })
+  return given3
+}
+
+export interface SpoilerConfig {}
+
+export interface SpoilerState {
+  readonly original: List<Cluster>
+  readonly toggles: number
+  readonly isSpoilt: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type SpoilerGiven = Given<SpoilerConfig>
+type SpoilerReading = Reading<SpoilerConfig, SpoilerState>
+type SpoilerWork = Work<SpoilerConfig, SpoilerState>
+
+/** The state before `start`. */
+function fresh(): SpoilerState {
+  return {
+    original: List.of<Cluster>(),
+    toggles: 0,
+    isSpoilt: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: SpoilerState): Open<SpoilerState> {
+  return {
+    original: state.original,
+    toggles: state.toggles,
+    isSpoilt: state.isSpoilt,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<SpoilerWork> {
+  return match<string, Reaction<SpoilerWork>>(name)
+    .with('start', () => () => {})
+    .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
+    .with('ToggleCib', () => x => onToggleCib(x))
+    .with('SpoilCopy', () => x => onSpoilCopy(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/failed-plans.mu:45 */
+function onSynchronized(x: SpoilerWork, { cluster }: Synchronized): void {
+  const { state } = x
+  if (x.asked(0, size(state.original) === 0)) {
+    state.original = x.wrote(1, List.of<Cluster>(cluster))
+  }
+  if (x.asked(2, state.isSpoilt)) {
+    x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: unplannable(cluster), changed: emptySet<string>() }))
+  }
+}
+
+/** spec/cluster/models/failed-plans.mu:49 */
+function onToggleCib(x: SpoilerWork): void {
+  const { state } = x
+  if (!x.asked(3, size(state.original) !== 0)) return x.refuse(3) // the daemon has no CIB yet
+  state.toggles = x.wrote(4, int(state.toggles + 1, '51:16'))
+  const next = state.toggles === 1 && !state.isSpoilt
+    ? unplannable(itemAt(state.original, 0, '52:66'))
+    : itemAt(state.original, 0, '52:84')
+  state.isSpoilt = x.wrote(5, false)
+  x.emit(Ask$({
+    kind: 'Ask',
+    id: int(-10 - state.toggles, '54:28'),
+    order: Configure$({ kind: 'Configure', cluster: next, changed: emptySet<string>() }),
+  }))
+}
+
+/** spec/cluster/models/failed-plans.mu:56 */
+function onSpoilCopy(x: SpoilerWork): void {
+  const { state } = x
+  if (!x.asked(6, state.toggles === 0)) return x.refuse(6) // the operator has acted already
+  state.isSpoilt = x.wrote(7, true)
+  x.emit(Reconfigured$({
+    kind: 'Reconfigured',
+    cluster: unplannable(itemAt(state.original, 0, '59:44')),
+    changed: emptySet<string>(),
+  }))
+}
+
+const settings: Settings<SpoilerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 46, column: 8, text: 'original == []' },
+  /* 1 */ { kind: 'assign', file, line: 46, column: 25, text: 'original := [cluster]', field: 'original' },
+  /* 2 */ { kind: 'if', file, line: 47, column: 8, text: 'isSpoilt' },
+  /* 3 */ { kind: 'when', file, line: 50, column: 10, text: 'original != []', reason: 'the daemon has no CIB yet' },
+  /* 4 */ { kind: 'assign', file, line: 51, column: 5, text: 'toggles := toggles + 1', field: 'toggles' },
+  /* 5 */ { kind: 'assign', file, line: 53, column: 5, text: 'isSpoilt := false', field: 'isSpoilt' },
+  /* 6 */ { kind: 'when', file, line: 57, column: 10, text: 'toggles == 0', reason: 'the operator has acted already' },
+  /* 7 */ { kind: 'assign', file, line: 58, column: 5, text: 'isSpoilt := true', field: 'isSpoilt' },
+]
+
+const rules: Rules<SpoilerConfig, SpoilerState> = {
+  state: [
+    { name: 'original', shape: { kind: 'list', of: ClusterShape }, durable: false },
+    { name: 'toggles', shape: { kind: 'int' }, durable: false },
+    { name: 'isSpoilt', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<SpoilerState, Open<SpoilerState>>(before, write),
+}
+
+/** spec/cluster/models/failed-plans.mu:39 */
+export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
+  hears: Synchronized | ToggleCib | SpoilCopy,
+  emits: Reconfigured | Ask,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Spoiler',
+  module: 'cluster/models/failed-plans',
+  hash: '923d2b1f9e6d9c5395f4d2636b9ce22b4782ad50ee69eccabc83ac50980ceab2',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [SynchronizedShape, ToggleCibShape, SpoilCopyShape],
+  sends: [],
+  emits: [ReconfiguredShape, AskShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

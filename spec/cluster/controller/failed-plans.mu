@@ -1,0 +1,74 @@
+/// Keeps an error in the planner from ending the daemon. All members compute the same plan, so it would end them all.
+///
+/// A member whose plan fails executes the steps of `cluster/planner/fallback`, and plans again at each abort and each tick of the clock.
+/// If the plan fails on only some members, the digests differ, and a new ring forms. On that ring those members report that they cannot
+/// plan, and all members take the fallback until that report is withdrawn. `cluster/models/failed-plans` has the models.
+
+use cluster/messages: Announce, FallbackBegun, PlanFailed
+use cluster/planner: PlanInput, TransitionPlan, planTransition
+use cluster/planner/fallback: barredWithoutPlan, fallbackSteps
+use cluster/steps: hostOf, taskOf
+use cluster/versions: fallbackProtocol
+
+type PlanOutcome = Computed(plan: TransitionPlan) | Thrown(error: text)
+
+part of Controller {
+  state {
+    /// This member's last attempt to plan has failed.
+    planFailed: bool = false
+    /// The members that have reported on this ring that they cannot plan.
+    unableToPlan: set<Node> = {}
+  }
+
+  fn lacksPlan(): bool = planFailed or unableToPlan != {}
+
+  /// The plan to execute, unless the fallback applies.
+  routine tryToPlan(input: PlanInput): TransitionPlan? {
+    if not config.survivesFailedPlans or ringProtocol < fallbackProtocol {
+      planFailed := false
+      return Some(planTransition(input))
+    }
+    if unableToPlan != {} and self not in unableToPlan { return None }
+    match attempt(Computed(planTransition(input)), Thrown) {
+      Thrown(error) => {
+        planFailed := true
+        emit PlanFailed(error)
+      }
+      Computed(plan) => {
+        if planFailed and self in unableToPlan { emit Announce(msg: CanPlan(ring, able: true)) }
+        planFailed := false
+        if unableToPlan == {} { return Some(plan) }
+      }
+    }
+    return None
+  }
+
+  routine reportIfUnableToPlan() {
+    if planFailed and ringProtocol >= fallbackProtocol {
+      emit Announce(msg: CanPlan(ring, able: false))
+    }
+  }
+
+  routine notePlanner(node: Node, able: bool) {
+    unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }
+    if phase == Acting { abortTransition("a member can plan again") }
+  }
+
+  routine beginFallback(input: PlanInput) {
+    beginSteps(fallbackSteps(input), true)
+    // Only a plan probes for the arrival of a migration, and shows that a ticket can be handed over.
+    exposed := doubted != {}
+    vacant := { ticket: false for ticket in keys(vacant) }
+    routes := {}
+    unabortableSteps := {}
+    delays := {}
+    nextExpiry := None
+    rearrange([])
+    partial := input.urgent or exists _, s in steps: taskOf(s) != ""
+    barred := match place() {
+      None => { r.name for r in replica.cluster.cib.resources }
+      Some(h) => barredWithoutPlan(replica.cluster.cib, h)
+    }
+    emit FallbackBegun(fenced: { nodeAt(hostOf(s) ?? 0) for _, s in steps & index.fences })
+  }
+}

@@ -1,0 +1,53 @@
+/// Faults in the handling of a plan that fails.
+
+use cluster/controller: Controller
+use cluster/models/failed-plans: DemotesWithoutPlan, LeaseEndsWithoutPlan, PlanFails, PlanFailsOnOne,
+  QuorumLostWithoutPlan, ShutdownWithoutPlan, StopFailsWithoutPlan
+
+/// An error in the planner ends every daemon, as it did up to 0.5.0.
+mutant PlanErrorHalts of Controller on PlanFails {
+  change `attempt(Computed(planTransition(input)), Thrown)` to `Computed(planTransition(input))`
+  caught by breach
+}
+
+/// The others never learn that a member cannot plan, so one new ring follows another.
+mutant HidesFailedPlan of Controller on PlanFailsOnOne {
+  change `emit Announce(msg: CanPlan(ring, able: false))` to ``
+  caught by ringStays
+}
+
+/// The members wait for ever for one that can plan again.
+mutant NeverPlansAgain of Controller on PlanFailsOnOne {
+  change `emit Announce(msg: CanPlan(ring, able: true))` to ``
+  caught by resumes
+}
+
+/// A partition without quorum keeps its resources.
+mutant IdlesWithoutPlan of Controller on QuorumLostWithoutPlan {
+  change `fallbackSteps(input)` to `{}`
+  caught by stops
+}
+
+/// A restarted daemon takes the resources of a lost ticket for stopped.
+mutant FallbackSkipsProbes of Controller on LeaseEndsWithoutPlan {
+  change `limits.numbers - known` to `known - known`
+  caught by stops
+}
+
+/// A resource whose stop has failed outlives its ticket.
+mutant FallbackNeverFences of Controller on StopFailsWithoutPlan {
+  change `hasFailedStop(h) or h.name in deadMan` to `h.name in deadMan`
+  caught by stops
+}
+
+/// The dependents of a ticket's resource keep running.
+mutant FallbackIgnoresDependents of Controller on DemotesWithoutPlan {
+  change `closureOf(order.entails, lostWithTickets(cib))` to `lostWithTickets(cib)`
+  caught by ordered
+}
+
+/// A node counts as shut down before its resources have stopped.
+mutant FallbackLeavesEarly of Controller on ShutdownWithoutPlan {
+  change `keys(due) - occupied` to `keys(due)`
+  caught by releasedWhenStopped
+}
