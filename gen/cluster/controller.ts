@@ -4895,7 +4895,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '36f9272315561c16abfc48e5458687d160a012b6b50016c1ee1af378febaa789',
+  hash: '826fbf344d24e5f7d6fe47112fba72d29f2350e91491dc6d1f1a4936e0ac2be9',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -406,7 +406,7 @@ export function mustBeFenced(outline: Outline, input2: PlanInput, host: number):
     const deadMan = underDeadman(outline.cib)
     return lost.items.some(
       one2 => holders(outline, node, one2).items.some(
-        h => hasFailedStop(h) || has(deadMan, h.name) && !isPending(h, setOf<string>([taskMonitor]))
+        h => hasFailedStop(h) || has(deadMan, h.name) && showsRole(h, one2)
       )
     )
   }
@@ -417,13 +417,23 @@ export function mustBeFenced(outline: Outline, input2: PlanInput, host: number):
     mayHave(node, setOf<string>(lost.items.map(one3 => one3.name)))
 }
 
-/** The fence devices that are disabled, or banned from a host. (spec/cluster/planner/fallback.mu:226) */
+/**
+ * A pending probe, or trouble with an unpromoted instance, is no reason for a fencing.
+ * (spec/cluster/planner/fallback.mu:225)
+ */
+export function showsRole(history: History, lowering: Lowering): boolean {
+  return lowering.task === taskStop
+    ? !isPending(history, setOf<string>([taskMonitor]))
+    : showsPromotion(history) || failedTask(history) === taskDemote
+}
+
+/** The fence devices that are disabled, or banned from a host. (spec/cluster/planner/fallback.mu:230) */
 export function barredWithoutPlan(cib: Cib, host: number): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '230:11').class === 'stonith' &&
+      e => itemAt(cib.resources, e, '234:11').class === 'stonith' &&
         (textValue(metaAttributes(cib, lineage(cib, e)), 'target-role', '') === 'stopped' ||
-          isBannedFrom(limitsOf(cib, itemAt(cib.resources, e, '233:41').name), itemAt(cib.nodes, host, '233:65')))
-    ).map(e => itemAt(cib.resources, e, '228:5').name),
+          isBannedFrom(limitsOf(cib, itemAt(cib.resources, e, '237:41').name), itemAt(cib.nodes, host, '237:65')))
+    ).map(e => itemAt(cib.resources, e, '232:5').name),
   )
 }

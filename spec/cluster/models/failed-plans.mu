@@ -13,7 +13,7 @@ use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Kill, Part, RoomPort, Rooms
-use cluster/models/cibs: monitored, promotable, sized, ticketed, withAddress
+use cluster/models/cibs: monitored, promotable, promotionTicketed, sized, ticketed, withAddress
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, Console, Die, FragileDisk, OperatorRequest, Trials
 
@@ -184,4 +184,21 @@ model DemotesWithoutPlan of LeaseWithoutPlan {
 model DemotionFailsWithoutPlan of DemotesWithoutPlan {
   nodes members { Trials { broken: { taskDemote } } }
   expect holds, distinct 231
+}
+
+/// A site without the ticket stops an unpromoted instance. `loss-policy=fence` does not apply to that.
+model PassiveSiteWithoutPlan of ClusterGuarantees {
+  nodes members: 1 of Spoilt {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: promotionTicketed(sized(1), false), survivesFailedPlans: true }
+  }
+  nodes room: 1 of Rooms
+  world {
+    gone after DaemonExited
+    operator ToggleCib at { 1 } <= 1
+    operator Command(wish in { Shutdown }) at { 1 } <= 1
+  }
+  monitors ActiveOnce
+  always notFenced: 1.Controller.fencing == {}
+  expect holds, distinct 101
 }

@@ -1,8 +1,8 @@
 /// Faults in the handling of a plan that fails.
 
 use cluster/controller: Controller
-use cluster/models/failed-plans: DemotesWithoutPlan, LeaseEndsWithoutPlan, PlanFails, PlanFailsOnOne,
-  QuorumLostWithoutPlan, ShutdownWithoutPlan, StopFailsWithoutPlan
+use cluster/models/failed-plans: DemotesWithoutPlan, LeaseEndsWithoutPlan, PassiveSiteWithoutPlan, PlanFails,
+  PlanFailsOnOne, QuorumLostWithoutPlan, ShutdownWithoutPlan, StopFailsWithoutPlan
 
 /// An error in the planner ends every daemon, as it did up to 0.5.0.
 mutant PlanErrorHalts of Controller on PlanFails {
@@ -50,4 +50,10 @@ mutant FallbackIgnoresDependents of Controller on DemotesWithoutPlan {
 mutant FallbackLeavesEarly of Controller on ShutdownWithoutPlan {
   change `keys(due) - occupied` to `keys(due)`
   caught by releasedWhenStopped
+}
+
+/// A pending stop makes an instance count as promoted, so its node is fenced.
+mutant FallbackFencesPassiveSite of Controller on PassiveSiteWithoutPlan {
+  change `and showsRole(h, one)` to ``
+  caught by notFenced
 }

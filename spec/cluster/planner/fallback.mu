@@ -211,8 +211,7 @@ fn mustBeFenced(outline: Outline, input: PlanInput, host: int): bool {
     let deadMan = underDeadman(outline.cib)
     return
       exists one in lost:
-        exists h in holders(outline, node, one):
-          hasFailedStop(h) or h.name in deadMan and not isPending(h, { taskMonitor })
+        exists h in holders(outline, node, one): hasFailedStop(h) or h.name in deadMan and showsRole(h, one)
   }
   return
     (options.quorate or options.noQuorumPolicy == Ignore)
@@ -221,6 +220,11 @@ fn mustBeFenced(outline: Outline, input: PlanInput, host: int): bool {
       and (node.nodeState != None or options.startupFencing)
       and mayHave(node, { one.name for one in lost })
 }
+
+/// A pending probe, or trouble with an unpromoted instance, is no reason for a fencing.
+fn showsRole(history: History, lowering: Lowering): bool =
+  if lowering.task == taskStop then not isPending(history, { taskMonitor })
+  else showsPromotion(history) or failedTask(history) == taskDemote
 
 /// The fence devices that are disabled, or banned from a host.
 fn barredWithoutPlan(cib: Cib, host: int): set<text> =

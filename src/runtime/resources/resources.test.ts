@@ -25,6 +25,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     phase: 'Acting',
     steps: mapOf([]),
     unheard: setOf([]),
+    unableToPlan: setOf([]),
     stale: false,
     waits: false,
     ring: rec({ rep: 1, seq: 1 }),

@@ -37,6 +37,8 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
     refusals: new List([]),
     dissenter: null,
     vacant: new Map(),
+    planFailed: false,
+    unableToPlan: setOf([]),
     ...state,
   }
   const found = resourcesStatus(node, [{}, controller as unknown as ControllerState, scheduler] as unknown as NodeState)
