@@ -92,7 +92,7 @@ export function createEventLogger(
     ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped', 'ConsentAsked', 'FencingPostponed', 'SwitchOnTimedOut'],
     ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
     ...['CompareParameters', 'CheckSpace', 'CheckStored', 'NoSpace', 'ReadClock', 'ActivationRefused', 'PlansDiffer'],
-    ...['ConfirmationDecided', 'TicketHeldBack', 'RolesDropped'],
+    ...['ConfirmationDecided', 'TicketHeldBack', 'RolesDropped', 'PlanFailed'],
     ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved'],
     // The cfg service logs these, or they are for its clients.
     ...['CfgAnswered', 'ShutdownProposed', 'ReloadOrdered', 'KeyChangeOrdered', 'KillOrdered', 'ShutdownOrdered'],

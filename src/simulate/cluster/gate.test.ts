@@ -36,7 +36,7 @@ test('arbitrary starts are contained, and would not be without the gate', async 
 
 test('a graph without orderings has its starts refused, shown, counted and made later', async () => {
   const base = mutants.find(one => one.name === 'GateCountsNothing')
-  const changes = [{ from: 'steps := plan.steps', to: 'steps := { id: s with { after: {} } for id, s in plan.steps }' }]
+  const changes = [{ from: 'steps := planned', to: 'steps := { id: s with { after: {} } for id, s in planned }' }]
   let [notes, guards] = ['', undefined]
   const observe = world => {
     const [first] = world.machines

@@ -37,7 +37,7 @@ test.each([
   expect(during.match(/a2: the plan has failed: TypeError/g)).toHaveLength(1)
   expect(during).toContain(`The plan has failed on ${where};`)
   expect(during.match(/a1: formed ring/g) ?? []).toHaveLength(rings)
-  expect(during).not.toMatch(/exits|is active\]|is off\]/)
+  expect(during).not.toMatch(/plan failed|exits|is active\]|is off\]/)
   expect(after).toMatch(/a plan has succeeded again.*\[address is active\]/s)
 })
 
