@@ -86,6 +86,7 @@ describe('muster evidence', () => {
     expect(fateOf('^negate.*:3:')).toMatchObject({ fate: 'killed', by: 'Fills: fits' })
     expect(fateOf('^drop-assign.*:9:').fate).toBe('survived')
     expect(fateOf('^boundary.*:3:').fate).toBe('looks equivalent')
+    expect(fateOf('^drop-emit.*:10:').fate).toBe('not reached')
     expect(mutation).toMatchObject({ of: ledger().draws.Tank.mutants.length, current: true })
     edit('machine', '// A comment.\nmachine')
     expect((await rows())[0].mutation).toEqual(mutation)
@@ -123,6 +124,22 @@ describe('muster evidence', () => {
     edit('<= 3', '<= 2')
     expect(await page('--write')).toMatchObject({ status: 1, stderr: expect.stringContaining('FAILED Fills') })
     expect(readFileSync(`${root}/a.md`, 'utf8')).toBe(written)
+  })
+
+  test('publishes a guarantee with the searches that hold, and credits scenarios last', async () => {
+    const guarantees = { Tank: { text: 'It never spills.', searches: { Fills: 'no fault', Leaks: 'one kill' } } }
+    const { root, run, ledger } = project({
+      'a.md': '<!-- evidence guarantees -->\n<!-- end -->',
+      'spec/more.mu':
+        'use tank: Fill, Fills\nscenario "fills" on Fills { run Fill(2) at 1  expect 1.fills == 1 and 1.level == 2 }',
+      'spec/evidence.json': JSON.stringify({ guarantees, steered: { Fills: 2 } }),
+    })
+    await run('evidence', '--mutants', '99', '--seed', '1', '--page', `${root}/a.md`, '--write')
+    const by = line => ledger().draws.Tank.mutants.find(one => new RegExp(`^drop-assign.*:${line}:`).test(one.name)).by
+    expect([by(8), by(9)]).toEqual([expect.stringMatching(/^[^"]/), '"fills": line 2'])
+    expect(readFileSync(`${root}/a.md`, 'utf8')).toMatch(
+      /It never spills. \| 1 node, no fault \(`Fills`\) \| \d+ of \d+ by properties, [1-9] more by scenarios/,
+    )
   })
 
   test('credits nothing to a deferred model', async () => {

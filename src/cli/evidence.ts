@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { Baseline, type Observed } from '../evidence/baseline.ts'
-import { type Allowance, type Check, scenariosOf, searchOf, walksOf } from '../evidence/checks.ts'
+import { type Allowance, type Check, scenariosOf, searchOf, steeredWalksOf, walksOf } from '../evidence/checks.ts'
 import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger } from '../evidence/ledger.ts'
 import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
 import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
@@ -24,6 +24,7 @@ import { misuse } from './shared/verdict-code.ts'
 interface EvidenceOptions {
   readonly mutants?: number
   readonly seed?: number
+  readonly maxSeconds?: number
   readonly budget?: number
   readonly page?: readonly string[]
   readonly write?: boolean
@@ -52,10 +53,8 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   const file = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
   const ledger = readLedger(file)
   if (typeof ledger === 'string') return refuse(`${file}: ${ledger}`)
-  const unknown = [...Object.keys(ledger.walks), ...ledger.required, ...ledger.deferred].find(
-    name => !modelsOf(program).has(name),
-  )
-  if (unknown !== undefined) return refuse(`${file}: there is no model ${JSON.stringify(unknown)}`)
+  const misfit = misfitOf(ledger, program)
+  if (misfit !== undefined) return refuse(`${file}: ${misfit}`)
 
   const baseline = new Baseline(program, sources, options.cache)
   const checks = checksOf(program, sources, ledger).filter(
@@ -71,10 +70,16 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
     const own = observed.filter(one => subject.isCheckedBy(one.check))
     const recorded = new Map(Object.entries(ledger.draws)).get(subject.name)
     const size = passed ? options.mutants : undefined
-    const fresh = size === undefined ? undefined : withReasons(drawOf(subject, baseline, own, size, seed), recorded)
+    const fresh =
+      size === undefined ? undefined : withReasons(drawOf(subject, baseline, own, size, { ...options, seed }), recorded)
     if (fresh && writes) updateLedger(file, now => ({ draws: { ...now.draws, [subject.name]: fresh } }))
     const leftOut = checks.filter(check => subject.isCheckedBy(check) && !own.some(one => one.check === check))
-    return rowOf(subject, baseline, own, { draw: fresh ?? recorded, deferred: leftOut.map(one => one.model) })
+    const guarantee = new Map(Object.entries(ledger.guarantees ?? {})).get(subject.name)
+    return rowOf(subject, baseline, own, {
+      guarantee,
+      draw: fresh ?? recorded,
+      deferred: leftOut.map(one => one.model),
+    })
   })
   print(rows, options)
   if (!passed && (options.write || options.mutants)) tell('muster: a check fails, so nothing was drawn or written')
@@ -84,11 +89,13 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
 
 function misuseOf(
   names: readonly string[],
-  { page = [], budget, mutants, seed, write }: EvidenceOptions,
+  { page = [], budget, mutants, seed, maxSeconds, write }: EvidenceOptions,
 ): string | undefined {
   if (names.length > 0 && page.length > 0) return 'a page shows all machines: name none with --page'
   if (mutants === 0 || budget === 0) return '--mutants and --budget must be at least 1'
   if (seed !== undefined && mutants === undefined) return '--seed requires --mutants'
+  if (maxSeconds !== undefined && (mutants === undefined || maxSeconds === 0))
+    return '--max-seconds requires --mutants, and must be at least 1'
   if (write && page.length === 0 && (budget ?? mutants) === undefined)
     return '--write requires --page, --mutants or --budget'
   for (const file of page) {
@@ -101,15 +108,34 @@ function misuseOf(
   return undefined
 }
 
+function misfitOf(
+  { walks, steered = {}, guarantees = {}, required, deferred }: Ledger,
+  program: TProgram,
+): string | undefined {
+  const models = modelsOf(program)
+  const named = [walks, steered, ...Object.values(guarantees).map(one => one.searches)].flatMap(Object.keys)
+  const unknown = [...named, ...required, ...deferred].find(name => !models.has(name))
+  if (unknown !== undefined) return `there is no model ${JSON.stringify(unknown)}`
+  const running = Object.keys(steered).find(name => models.get(name)?.world.running)
+  if (running !== undefined) return `${running} has \`clocks running\`, so its walks cannot be steered`
+  const subjects = subjectsNamed(Object.keys(guarantees), program)
+  return typeof subjects === 'string' ? subjects : undefined
+}
+
 /** The models that `muster test` would search or simulate, the walks of the ledger, and all scenarios. */
-function checksOf(program: TProgram, sources: readonly Source[], { walks }: Ledger): Check[] {
+function checksOf(program: TProgram, sources: readonly Source[], { walks, steered = {} }: Ledger): Check[] {
   const models = [...modelsOf(program).values()].filter(one => !isLibrary(one))
   const plain = modelsWithoutExpect(sources, models)
   const ofModels = models.flatMap(model => {
     const runs = walks[model.name]
-    const isMeant = model.expect.verdict !== undefined || (plain.includes(model) && runs === undefined)
+    const steeredRuns = steered[model.name]
+    const isMeant = model.expect.verdict !== undefined || (plain.includes(model) && (runs ?? steeredRuns) === undefined)
     if (model.world.running) return isMeant || runs ? [walksOf(model, runs ?? timedRuns)] : []
-    return [...(isMeant ? [searchOf(model)] : []), ...(runs ? [walksOf(model, runs)] : [])]
+    return [
+      ...(isMeant ? [searchOf(model)] : []),
+      ...(runs ? [walksOf(model, runs)] : []),
+      ...(steeredRuns ? [steeredWalksOf(model, steeredRuns)] : []),
+    ]
   })
   return [...scenariosOf(program), ...ofModels]
 }
@@ -128,9 +154,9 @@ function measured(
   const due = checks.filter(one => !isLeftOut(one))
   const models = due.filter(one => one.kind !== 'scenario').map(one => one.model)
   const progress = announce(models, due.length - models.length)
-  const allowanceOf = ({ name, model }: Check): Allowance => ({
+  const allowanceOf = ({ kind, name, model }: Check): Allowance => ({
     states: 2 * Math.max(maxDefaultStates, model.expect.distinct ?? 0),
-    ...(budget && !ledger.required.includes(name) && { cpuSeconds: budget * largestShare }),
+    ...(budget && kind === 'search' && !ledger.required.includes(name) && { cpuSeconds: budget * largestShare }),
   })
   const fails = ({ seen }: Observed): boolean => seen.unmet.length > 0 && seen.limit !== 'time'
   const all = due.map(check => {
@@ -148,20 +174,32 @@ function measured(
 }
 
 /** Tries random mutants until this many have compiled. */
-function drawOf(subject: Subject, baseline: Baseline, own: readonly Observed[], size: number, seed: number): Draw {
+function drawOf(
+  subject: Subject,
+  baseline: Baseline,
+  own: readonly Observed[],
+  size: number,
+  { seed, maxSeconds }: EvidenceOptions & { readonly seed: number },
+): Draw {
   const all = mutantsOfSubject(subject, baseline.sources)
   tell(
     `muster: drawing ${Math.min(size, all.length)} of the ${all.length} mutants of ${subject.name} with seed ${seed}`,
   )
   const mutants: DrawnMutant[] = []
   for (const mutant of drawn(all, seed)) {
-    const { fate, by } = tried(mutant, baseline, own)
+    const { fate, by } = tried(mutant, baseline, own, maxSeconds)
     if (fate === 'does not check') continue
     tell(`  ${fate}: ${mutant.name}: ${by ?? changeText(mutant)}`)
     mutants.push({ name: mutant.name, change: changeText(mutant), fate, ...(by !== undefined && { by }) })
     if (mutants.length === size) break
   }
-  return { seed, code: codeDigest(subject, baseline.sources), mutants }
+  return {
+    seed,
+    code: codeDigest(subject, baseline.sources),
+    propertiesFirst: true,
+    ...(maxSeconds && { maxSeconds }),
+    mutants,
+  }
 }
 
 function print(rows: readonly Row[], { json, uncovered, page }: EvidenceOptions): void {

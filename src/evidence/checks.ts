@@ -9,7 +9,7 @@ import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
 import { type Limits, noLimits, type Verdict } from '../explore/results/report.ts'
 import { defaultSearchOptions, explore } from '../explore/search/search.ts'
-import { simulating } from '../explore/search/simulate.ts'
+import { defaultDepth, simulating } from '../explore/search/simulate.ts'
 import { compileLate } from '../explore-runner/compile-late.ts'
 import { defaultMemoryLimit, memoryGuard } from '../explore-runner/drive.ts'
 import { unmetOf } from '../explore-runner/explore-models.ts'
@@ -24,7 +24,7 @@ import { machinesIn } from './subjects.ts'
 
 export type Check = { readonly name: string; readonly module: string; readonly model: TModel } & (
   | { readonly kind: 'search' }
-  | { readonly kind: 'walks'; readonly runs: number }
+  | { readonly kind: 'walks'; readonly runs: number; readonly steer?: true }
   | { readonly kind: 'scenario'; readonly index: number }
 )
 
@@ -67,7 +67,6 @@ const passed: Result = {
   counts: [],
   unmet: [],
 }
-const walkDepth = 500
 
 export function searchOf(model: TModel): Check {
   return { kind: 'search', name: model.name, module: model.module, model }
@@ -75,6 +74,17 @@ export function searchOf(model: TModel): Check {
 
 export function walksOf(model: TModel, runs: number): Check {
   return { kind: 'walks', name: `${runs} walks of ${model.name}`, module: model.module, model, runs }
+}
+
+export function steeredWalksOf(model: TModel, runs: number): Check {
+  return {
+    kind: 'walks',
+    name: `${runs} steered walks of ${model.name}`,
+    module: model.module,
+    model,
+    runs,
+    steer: true,
+  }
 }
 
 export function scenariosOf(program: TProgram): Check[] {
@@ -128,7 +138,7 @@ function resultOf(check: Check, code: Instrumented, limits: Limits): Result {
   const closed = close(model, program, machineOf)
   const unmet = [...closed.refused, ...(model.world.running ? [...whyNotRun(closed), ...whyNotChecked(closed)] : [])]
   if (unmet.length > 0) return { ...passed, verdict: 'refused', unmet }
-  return check.kind === 'search' ? searched(model, closed, limits) : walked(model, closed, check.runs)
+  return check.kind === 'search' ? searched(model, closed, limits) : walked(model, closed, check, limits)
 }
 
 function searched(model: TModel, closed: ClosedModel, limits: Limits): Result {
@@ -148,17 +158,29 @@ function searched(model: TModel, closed: ClosedModel, limits: Limits): Result {
   }
 }
 
-function walked(model: TModel, closed: ClosedModel, runs: number): Result {
-  const { steps, found } = model.world.running
-    ? returned(simulationRuns(closed, 1, runs, () => false))
-    : returned(simulating(closed, { seed: 1, runs, depth: walkDepth }, noLimits))
+function walked(model: TModel, closed: ClosedModel, check: Check & { kind: 'walks' }, { enough }: Limits): Result {
+  const { runs, steer = false } = check
+  const {
+    steps,
+    found,
+    runs: done,
+  } = model.world.running
+    ? returned(simulationRuns(closed, 1, runs, () => enough() !== false))
+    : returned(
+        simulating(
+          closed,
+          { seed: 1, runs, depth: defaultDepth(steer), steer, unshrunk: true },
+          { ...noLimits, enough },
+        ),
+      )
+  if (!found && done < runs) return { ...passed, verdict: 'incomplete', counts: [steps], limit: 'time' }
   const expected = model.expect.violated.map(one => one.property)
   // Only a model that cannot be searched has to show its violation in a walk.
   const missed = model.world.running ? expected : []
   if (!found)
     return { ...passed, counts: [steps], unmet: missed.map(one => `expected a violation of ${one}, found none`) }
   const { property } = 'finding' in found ? found.finding : found
-  const repeat = `${property} is violated: muster simulate walks ${model.name} --seed 1 --runs ${runs}`
+  const repeat = `${property} is violated: muster simulate walks ${model.name} --seed 1 --runs ${runs}${steer ? ' --steer' : ''}`
   const unmet = expected.includes(property) ? [] : [repeat]
   return { ...passed, verdict: 'violated', violated: [property], counts: [steps], unmet }
 }

@@ -15,7 +15,17 @@ export interface Draw {
   readonly seed: number
   /** The digest of the code from which the mutants were drawn. */
   readonly code: string
+  /** A scenario was tried only after all searches and walks. Up to 0.5.0, the cheapest check of any kind came first. */
+  readonly propertiesFirst?: boolean
+  /** The CPU seconds of searches and walks for each mutant. */
+  readonly maxSeconds?: number
   readonly mutants: readonly DrawnMutant[]
+}
+
+/** A subject's guarantee in words, and by model, the faults under which its search checks it. */
+export interface Guarantee {
+  readonly text: string
+  readonly searches: Readonly<Record<string, string>>
 }
 
 /** The file `evidence.json` beside the specs. It holds the choices and the measurements that a run does not repeat. */
@@ -23,6 +33,10 @@ export interface Ledger {
   readonly version: 1
   /** The number of seeded walks, by model. */
   readonly walks: Readonly<Record<string, number>>
+  /** The same for steered walks. */
+  readonly steered?: Readonly<Record<string, number>>
+  /** By subject. */
+  readonly guarantees?: Readonly<Record<string, Guarantee>>
   /** The models that a budget never leaves out. */
   readonly required: readonly string[]
   /** The models whose search is left out for its cost. */
@@ -38,6 +52,8 @@ const isRecord = (value: unknown): value is object =>
 const isDraw = isMatching({
   seed: P.number,
   code: P.string,
+  propertiesFirst: P.optional(P.boolean),
+  maxSeconds: P.optional(P.number),
   mutants: P.array({
     name: P.string,
     change: P.string,
@@ -46,13 +62,24 @@ const isDraw = isMatching({
     equivalent: P.optional(P.string),
   }),
 })
-const fields = new Map<string, readonly [wanted: string, fits: (value: unknown) => boolean]>([
+const isGuarantee = isMatching({
+  text: P.string,
+  searches: P.when(all => isRecord(all) && Object.values(all).every(one => typeof one === 'string')),
+})
+type Rule = readonly [wanted: string, fits: (value: unknown) => boolean]
+const counts: Rule = [
+  'a positive whole number for each model, as in { "Big": 100 }',
+  value => isRecord(value) && Object.values(value).every(one => Number.isSafeInteger(one) && one > 0),
+]
+const fields = new Map<string, Rule>([
   ['version', ['1', value => value === 1]],
+  ['walks', counts],
+  ['steered', counts],
   [
-    'walks',
+    'guarantees',
     [
-      'a positive whole number for each model, as in { "Big": 100 }',
-      value => isRecord(value) && Object.values(value).every(one => Number.isSafeInteger(one) && one > 0),
+      'like { "Lock": { "text": "It has one holder.", "searches": { "LockKilled": "one kill" } } }',
+      value => isRecord(value) && Object.values(value).every(isGuarantee),
     ],
   ],
   ['required', ['a list of names of models', isMatching(P.array(P.string))]],

@@ -15,10 +15,36 @@ const columns = {
     conditions === 0
       ? '–'
       : `${Math.floor((100 * (conditions - uncovered.length)) / conditions)} % of ${count(conditions)}`,
-  'Mutants caught': ({ mutation }) =>
-    mutation ? `${mutation.killed} of ${mutation.of}${mutation.current ? '' : ' (earlier specs)'}` : 'not measured',
+  'Mutants caught': caughtText,
   'Known violations': row => count(row.violations.length),
 } satisfies Record<string, (row: Row) => string>
+
+function caughtText({ mutation }: Row): string {
+  if (!mutation) return 'not measured'
+  const { killed, of, byProperties, current } = mutation
+  const caught =
+    byProperties === undefined
+      ? `${killed} of ${of}`
+      : `${byProperties} of ${of} by properties, ${killed - byProperties} more by scenarios`
+  return current ? caught : `${caught} (earlier specs)`
+}
+
+/** Its cells are sentences, so they are not padded. */
+function guaranteesText(rows: readonly Row[]): string {
+  const lines = rows.flatMap(row => {
+    if (!row.guarantee) return []
+    const searches = row.guarantee.searches.map(
+      one => `${counted(one.nodes, 'node')}, ${one.faults} (${quoted([one.model])})`,
+    )
+    const cells = [row.name, row.guarantee.text, searches.join('; ') || 'no search', caughtText(row)]
+    return [`| ${cells.map(one => one.replaceAll('|', '\\|').replace(/\s+/g, ' ')).join(' | ')} |\n`]
+  })
+  return [
+    '| Machine | Guarantee | Checked exhaustively up to | Mutants caught |\n',
+    '|---|---|---|---|\n',
+    ...lines,
+  ].join('')
+}
 
 function tableText(rows: readonly Row[], wanted: readonly (keyof typeof columns)[]): string {
   const cells = [wanted, ...rows.map(row => wanted.map(name => columns[name](row)))]
@@ -41,6 +67,8 @@ function detailsText(row: Row): string {
     counted(checks.scenarios, 'scenario'),
   ]
   const equivalent = mutation?.equivalent ? `, not counting ${mutation.equivalent} marked as equivalent` : ''
+  const time = mutation?.maxSeconds ? `, with ${mutation.maxSeconds} CPU seconds each` : ''
+  const unreached = mutation?.notReached ? `; ${mutation.notReached} not reached` : ''
   const items: readonly (readonly [string, string])[] = [
     ['Machines', quoted(row.machines.filter(one => one !== row.name))],
     ['In no search that holds', quoted(row.unsearched)],
@@ -54,7 +82,7 @@ function detailsText(row: Row): string {
     ['Most nodes', extentText(row.largest[1])],
     ['Injected signals', quoted(row.signals)],
     ['Faults in walks only', row.faultsInWalks.join(', ')],
-    ['Mutants', mutation ? `drawn with seed ${mutation.seed}${equivalent}` : ''],
+    ['Mutants', mutation ? `drawn with seed ${mutation.seed}${time}${equivalent}${unreached}` : ''],
     ['Inconclusive', row.inconclusive.map(one => `${quoted([one.model])} is ${one.verdict}`).join(', ')],
     ['Known violations', row.violations.map(one => `${quoted([one.check])} (${one.properties.join(', ')})`).join(', ')],
   ]
@@ -70,17 +98,17 @@ export function evidenceText(rows: readonly Row[]): string {
   return [tableText(rows, Object.keys(columns) as (keyof typeof columns)[]), ...rows.map(detailsText)].join('\n')
 }
 
-const marked = /^(\uFEFF?<!-- evidence( short)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
+const marked = /^(\uFEFF?<!-- evidence( short| guarantees)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
 
 export function hasMarks(page: string): boolean {
   return page.search(marked) >= 0
 }
 
-/** Fills a page's sections from `<!-- evidence -->` or `<!-- evidence short -->` to `<!-- end -->`. */
+/** Fills a page's sections from `<!-- evidence -->`, `<!-- evidence short -->` or `<!-- evidence guarantees -->` to `<!-- end -->`. */
 export function withEvidence(page: string, rows: readonly Row[]): string {
   const short = ['Machine', 'Safety properties', 'Liveness', 'Conditions both ways', 'Mutants caught'] as const
-  return page.replace(marked, (_, open: string, isShort: string | undefined, newline: string, end: string) => {
-    const text = isShort ? tableText(rows, short) : evidenceText(rows)
+  return page.replace(marked, (_, open: string, form: string | undefined, newline: string, end: string) => {
+    const text = form === ' short' ? tableText(rows, short) : form ? guaranteesText(rows) : evidenceText(rows)
     return open + `\n${text}\n`.replaceAll('\n', newline) + end
   })
 }

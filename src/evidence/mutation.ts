@@ -34,20 +34,35 @@ export function* drawn(all: readonly Mutant[], seed: number): Generator<Mutant> 
   while (left.length > 0) yield* left.splice(chance.between(0, left.length - 1), 1)
 }
 
-/** Tries a mutant on the checks that reach its code, the cheapest first. Changed counts of states do not kill it. */
-export function tried(mutant: Mutant, { code, sources }: Baseline, all: readonly Observed[]): Outcome {
-  const reaching = all.filter(reaches(mutant, code)).sort((a, b) => costOf(a.seen) - costOf(b.seen))
+/**
+ * Tries a mutant on the checks that reach its code, the cheapest first, and scenarios last. Changed counts of states do not kill it.
+ * Searches and walks get `cpuSeconds` in all.
+ */
+export function tried(
+  mutant: Mutant,
+  { code, sources }: Baseline,
+  all: readonly Observed[],
+  cpuSeconds = Number.POSITIVE_INFINITY,
+): Outcome {
+  const isScenario = ({ check }: Observed): boolean => check.kind === 'scenario'
+  const reaching = all
+    .filter(reaches(mutant, code))
+    .sort((a, b) => Number(isScenario(a)) - Number(isScenario(b)) || costOf(a) - costOf(b))
   const homes = new Set(reaching.map(one => one.check.module))
   const roots = sources.filter(one => homes.has(one.module) || one.file === mutant.file)
   const { program } = checkFiles(
     closure(sources, roots).map(one => (one.file === mutant.file ? { ...one, text: applied(one.text, mutant) } : one)),
   )
   if (!program) return { mutant, fate: 'does not check' }
+  if (reaching.length === 0) return { mutant, fate: 'not reached' }
   for (const { check } of reaching) prepare(check, code)
   const changed = code.withChanged(program, mutant.file)
   const fates = new Set<Outcome['fate']>()
+  const before = process.cpuUsage()
   for (const one of reaching) {
-    const { fate, by } = fateIn(one, changed)
+    const { user, system } = process.cpuUsage(before)
+    const left = isScenario(one) ? Number.POSITIVE_INFINITY : cpuSeconds - (user + system) / 1e6
+    const { fate, by } = fateIn(one, changed, left)
     if (fate === 'killed') return { mutant, fate, by: `${one.check.name}: ${by}` }
     fates.add(fate)
   }
@@ -55,8 +70,10 @@ export function tried(mutant: Mutant, { code, sources }: Baseline, all: readonly
 }
 
 /** Unlike the time, this is the same in every run. A generated state costs about as much as ten probes. */
-function costOf({ work, counts: [steps = 0, generated = steps] }: Observation): number {
-  return work + 10 * generated
+function costOf({ check, seen }: Observed): number {
+  const [steps = 0, generated = steps] = seen.counts
+  // Steered walks reach most code, and usually find a bug early.
+  return (seen.work + 10 * generated) / ('steer' in check ? 4 : 1)
 }
 
 function reaches({ file, span }: Mutant, { program }: Instrumented): (one: Observed) => boolean {
@@ -72,10 +89,15 @@ function reaches({ file, span }: Mutant, { program }: Instrumented): (one: Obser
   return ({ check }) => machinesIn(check.model).some(hasFile)
 }
 
-function fateIn({ check, seen: before }: Observed, code: Instrumented): Omit<Outcome, 'mutant'> {
+function fateIn({ check, seen: before }: Observed, code: Instrumented, cpuSeconds: number): Omit<Outcome, 'mutant'> {
+  if (cpuSeconds <= 0) return { fate: 'undecided' }
   const states = growth.factor * (before.counts[0] ?? 0) + growth.states
   try {
-    const after = observe(check, code, { states, fuel: growth.factor * before.work + growth.work })
+    const after = observe(check, code, {
+      states,
+      ...(Number.isFinite(cpuSeconds) && { cpuSeconds }),
+      fuel: growth.factor * before.work + growth.work,
+    })
     const expected = check.kind === 'search' ? check.model.expect.violated.map(one => one.property) : []
     const by = killedBy(before, after, expected)
     if (by !== undefined) return { fate: 'killed', by }

@@ -3,7 +3,7 @@ import type { TMachine, TModel, TProperty } from '../lang/typed.ts'
 import type { Source } from '../spec-loader/load.ts'
 import type { Baseline, Observed } from './baseline.ts'
 import { isHit } from './instrumented.ts'
-import type { Draw } from './ledger.ts'
+import type { Draw, Guarantee } from './ledger.ts'
 import { codeDigest, type Score, scoreOf, textAt } from './score.ts'
 import { conditionsOf, machinesIn, type Subject } from './subjects.ts'
 import { boundsOf, faultKinds, faultsOf, nodesOf, signalsOf } from './worlds.ts'
@@ -40,6 +40,11 @@ export interface Row {
   readonly conditions: number
   readonly uncovered: readonly string[]
   readonly mutation?: Score
+  /** The guarantee of the ledger, with those of its searches that have run and hold. */
+  readonly guarantee?: {
+    readonly text: string
+    readonly searches: readonly { readonly model: string; readonly nodes: number; readonly faults: string }[]
+  }
 }
 
 const names = (all: readonly string[], except: readonly string[] = []): string[] =>
@@ -69,7 +74,15 @@ export function rowOf(
   subject: Subject,
   { code, sources }: Baseline,
   all: readonly Observed[],
-  { deferred, draw }: { readonly deferred: readonly TModel[]; readonly draw: Draw | undefined },
+  {
+    deferred,
+    draw,
+    guarantee,
+  }: {
+    readonly deferred: readonly TModel[]
+    readonly draw: Draw | undefined
+    readonly guarantee: Guarantee | undefined
+  },
 ): Row {
   const holding = all.filter(one => one.seen.verdict === 'holds')
   const [searches = [], walks = [], scenarios = []] = ['search', 'walks', 'scenario'].map(kind =>
@@ -110,8 +123,22 @@ export function rowOf(
     ].filter(one => one.properties.length > 0),
     conditions: conditions.length,
     uncovered: conditions.flatMap(one => gapOf(one, all, sources)),
+    ...(guarantee && { guarantee: established(guarantee, searches, subject) }),
     ...(draw && { mutation: scoreOf(draw, codeDigest(subject, sources), all) }),
   }
+}
+
+function established(
+  { text, searches: claimed }: Guarantee,
+  holding: readonly Observed[],
+  subject: Subject,
+): NonNullable<Row['guarantee']> {
+  const searches = Object.entries(claimed).flatMap(([model, faults]) =>
+    holding
+      .filter(one => one.check.name === model)
+      .map(one => ({ model, nodes: nodesOf(one.check.model, subject), faults })),
+  )
+  return { text, searches }
 }
 
 function largestOf(searches: readonly Observed[], subject: Subject): Extent[] {

@@ -10,6 +10,10 @@ import type { Subject } from './subjects.ts'
 /** The result of a recorded draw. It is `current` while the code is unchanged, and whatever has killed a mutant is still checked. */
 export interface Score extends Readonly<Record<'seed' | 'killed' | 'of' | 'equivalent', number>> {
   readonly current: boolean
+  /** The kills by searches and walks, and the mutants in code that no check runs. A draw of 0.5.0 has neither. */
+  readonly byProperties?: number
+  readonly notReached?: number
+  readonly maxSeconds?: number
 }
 
 interface Place {
@@ -45,11 +49,26 @@ export function codeDigest({ machines, functions }: Subject, sources: readonly S
   return digestOf(texts.sort())
 }
 
-export function scoreOf({ seed, code, mutants }: Draw, digest: string, all: readonly Observed[]): Score {
+export function scoreOf(
+  { seed, code, mutants, propertiesFirst, maxSeconds }: Draw,
+  digest: string,
+  all: readonly Observed[],
+): Score {
   const killed = mutants.filter(one => one.fate === 'killed')
   const equivalent = mutants.filter(one => one.fate !== 'killed' && one.equivalent).length
   const current = code === digest && killed.every(mutant => all.some(one => hasKilled(one, mutant)))
-  return { seed, killed: killed.length, of: mutants.length - equivalent, equivalent, current }
+  // Only the name of a scenario is in quotes.
+  const byProperties = killed.filter(one => !one.by?.startsWith('"')).length
+  const notReached = mutants.filter(one => one.fate === 'not reached' && !one.equivalent).length
+  return {
+    seed,
+    killed: killed.length,
+    of: mutants.length - equivalent,
+    equivalent,
+    current,
+    ...(propertiesFirst && { byProperties, notReached }),
+    ...(maxSeconds && { maxSeconds }),
+  }
 }
 
 /** Whether this is the check that killed a mutant, and still has the property by which it did. */

@@ -1,5 +1,15 @@
 import { createHash } from 'node:crypto'
-import { closeSync, fstatSync, fsyncSync, openSync, readFileSync, readSync, renameSync, writeSync } from 'node:fs'
+import {
+  closeSync,
+  fstatSync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  readSync,
+  renameSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs'
 import type { Checkpoint } from '../explore/results/checkpoint.ts'
 import type { SavedSearch } from '../explore/results/report.ts'
 import type { CheckpointHead } from '../explore/spread/saved.ts'
@@ -40,23 +50,69 @@ export function readCheckpoint(file: string): Resumed {
   const header: unknown = JSON.parse(rest.subarray(0, end).toString('utf8'))
   if (kind === magic.parted) return { ...(header as PartedCheckpoint), file }
   const bytes = rest.subarray(end + 1)
-  const log = new Int32Array(bytes.length / 4)
+  // The words move to an aligned address within the same buffer.
+  const log = new Int32Array(all.buffer, 4 * Math.ceil(all.byteOffset / 4), bytes.length / 4)
   bytesOf(log).set(bytes)
   return { checkpoint: header as Checkpoint, log }
 }
 
+/** Frees the states that were read, once a search has copied them. A small buffer may be shared with others. */
+export function releaseStates({ log }: SavedSearch): void {
+  if (log.byteLength > 2 ** 24) structuredClone(log.buffer, { transfer: [log.buffer as ArrayBuffer] })
+}
+
 /** Writes a temporary file, syncs it and renames it, so that a crash never leaves a partial checkpoint. */
 function write(file: string, kind: string, json: object, bytes: Uint8Array): void {
-  const header = Buffer.from(`${JSON.stringify(json)}\n`)
-  const digest = digestOf(header, bytes)
-  writeSynced(`${file}.new`, [Buffer.from(`${kind}${digest}\n`), header, bytes])
+  const hash = createHash('sha256')
+  const to = openSync(`${file}.new`, 'w')
+  const append = (piece: Uint8Array): void => {
+    hash.update(piece)
+    writeFileSync(to, piece)
+  }
+  try {
+    writeFileSync(to, `${kind}${'0'.repeat(64)}\n`)
+    let text = ''
+    stringify(json, piece => {
+      text += piece
+      if (text.length < 2 ** 15) return
+      append(Buffer.from(text))
+      text = ''
+    })
+    append(Buffer.from(`${text}\n`))
+    for (let at = 0; at < bytes.length; at += maxBytes) append(bytes.subarray(at, at + maxBytes))
+    writeSync(to, hash.digest('hex'), kind.length)
+    fsyncSync(to)
+  } finally {
+    closeSync(to)
+  }
   renameSync(`${file}.new`, file)
 }
 
-function digestOf(...pieces: readonly Uint8Array[]): string {
+/** `JSON.stringify` in small pieces, since a search is often saved because its memory is full. */
+function stringify(value: unknown, out: (piece: string) => void): void {
+  if (typeof value !== 'object' || value === null || 'toJSON' in value) out(JSON.stringify(value ?? null))
+  else if (Array.isArray(value)) {
+    out('[')
+    for (const [i, item] of value.entries()) {
+      if (i > 0) out(',')
+      stringify(item, out)
+    }
+    out(']')
+  } else {
+    out('{')
+    for (const [i, [name, item]] of Object.entries(value)
+      .filter(one => one[1] !== undefined)
+      .entries()) {
+      out(`${i > 0 ? ',' : ''}${JSON.stringify(name)}:`)
+      stringify(item, out)
+    }
+    out('}')
+  }
+}
+
+function digestOf(piece: Uint8Array): string {
   const hash = createHash('sha256')
-  for (const piece of pieces)
-    for (let at = 0; at < piece.length; at += maxBytes) hash.update(piece.subarray(at, at + maxBytes))
+  for (let at = 0; at < piece.length; at += maxBytes) hash.update(piece.subarray(at, at + maxBytes))
   return hash.digest('hex')
 }
 

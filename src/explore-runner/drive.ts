@@ -1,6 +1,7 @@
 import { freemem } from 'node:os'
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
+import { containerLimit, dataLimit, dataSize } from './system-memory.ts'
 
 /** How long a search runs before signals and timers are handled. */
 const sliceMs = 50
@@ -91,9 +92,12 @@ export function stopCondition(
   }
 }
 
+/** The share of a limit of the system that a search may use. It needs the rest to report and to write its checkpoint. */
+const usable = 0.8
+
 /** The default memory limit of a search, in bytes. */
 export function defaultMemoryLimit(): number {
-  return freemem() * 0.8
+  return usable * Math.min(freemem(), containerLimit(), dataLimit())
 }
 
 /** A search that has grown by less than this is limited only by its own estimate, so that a small limit still lets it start. */
@@ -101,19 +105,22 @@ const leastGrowth = 32 * 2 ** 20
 /** Milliseconds between two readings of the resident memory. */
 const readingPause = 5
 
-/** Returns `Limits.full` for a limit on the resident memory of the whole process. */
+/** Returns `Limits.full` for a limit on the resident memory of the whole process, and for the limits of the system. */
 export function memoryGuard(
   limit: number,
   resident: () => number = process.memoryUsage.rss,
 ): (more: number) => boolean {
-  const bound = Math.max(limit, resident() + leastGrowth)
+  const bound = Math.min(Math.max(limit, resident() + leastGrowth), usable * containerLimit())
+  const dataBound = usable * dataLimit()
+  const exceeds = (more: number): boolean =>
+    resident() + more >= bound || (Number.isFinite(dataBound) && dataSize() + more >= dataBound)
   let due = 0
   return more => {
     if (more < 2 ** 20 && Date.now() < due) return false
     due = Date.now() + readingPause
-    if (resident() + more < bound) return false
+    if (!exceeds(more)) return false
     // Garbage, also that of an earlier search, must not end this one.
     heap.collect()
-    return resident() + more >= bound
+    return exceeds(more)
   }
 }

@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../core/machine.ts'
 import { close } from '../explore/model/close.ts'
-import { type Checkpoint, hashOf, machinesIn } from '../explore/results/checkpoint.ts'
+import { belongsTo, type Checkpoint, machinesIn } from '../explore/results/checkpoint.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
 import { earlierRelease } from '../spec-loader/earlier.ts'
 import { linkMachines, modelsOf, readSources, type Source, shippedFolder } from '../spec-loader/load.ts'
@@ -16,7 +16,7 @@ export interface Explorable {
 /** Finds a shipped model in the earlier release that wrote a checkpoint. Returns `undefined` if today's matches, or none does. */
 export async function earlierModel(checkpoint: Checkpoint, today: Explorable): Promise<Explorable | undefined> {
   const fits = ({ models, program, machineOf }: Explorable) =>
-    models.some(model => hashOf(close(model, program, machineOf)) === checkpoint.hash)
+    models.some(model => belongsTo(checkpoint, close(model, program, machineOf)))
   if (today.models[0]?.name !== checkpoint.model || fits(today)) return undefined
   const shipped = new Set(readSources(shippedFolder()).map(one => one.text))
   if (!today.sources.every(one => shipped.has(one.text))) return undefined

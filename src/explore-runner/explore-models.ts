@@ -6,13 +6,13 @@ import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
 import type { Reduction } from '../explore/reduce/engine.ts'
 import { type Exchangeable, exchangeable } from '../explore/reduce/exchangeable.ts'
-import { type Checkpoint, hashOf } from '../explore/results/checkpoint.ts'
+import { belongsTo, type Checkpoint, resumeNotes } from '../explore/results/checkpoint.ts'
 import { type Limits, noLimits, type Progress, type Report, type SavedSearch } from '../explore/results/report.ts'
 import { depthFirst } from '../explore/search/depth.ts'
 import { defaultSearchOptions, exploring, type SearchOptions } from '../explore/search/search.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
 import { type Colours, count, plain } from '../report/check-text.ts'
-import { writeCheckpoint } from './checkpoint-file.ts'
+import { releaseStates, writeCheckpoint } from './checkpoint-file.ts'
 import { compileLate } from './compile-late.ts'
 import { defaultMemoryLimit, drive, type Interrupt, interruptible, memoryGuard, stopCondition } from './drive.ts'
 import { progressLine } from './progress.ts'
@@ -91,14 +91,17 @@ export async function exploreModel(
     : limits.search === 'depth'
       ? depthFirst(closed, within)
       : exploring(closed, within, wanted, options)
-  const showProgress = limits.watch ? reportProgressTo(limits.watch) : progressLine(model.name)
+  const showProgress = limits.watch
+    ? reportProgressTo(limits.watch)
+    : progressLine(model.name, limits.resumed?.checkpoint.engine.count ?? 0)
   const checkpointer = checkpointerOf(limits.checkpoint)
   const found = await drive(search, now => {
+    if (limits.resumed) releaseStates(limits.resumed)
     showProgress(now as Progress)
     checkpointer.now((now as Progress).save)
   })
   const report = limits.symmetry || limits.partialOrder ? { reduced: 0, ...found } : found
-  if (report.verdict === 'incomplete' && report.limit !== 'memory' && !report.undecided) checkpointer.end()
+  if (report.verdict === 'incomplete' && !report.undecided) checkpointer.end()
   interrupt.release()
   team?.close()
   const used = process.cpuUsage(before)
@@ -109,7 +112,7 @@ export async function exploreModel(
     cpuSeconds,
     unmet: unmetOf(model, report, reduce),
     refused: [],
-    notes: [...notes, ...orderNotes(limits, report)],
+    notes: [...resumeNotes(limits.resumed?.checkpoint), ...notes, ...orderNotes(limits, report)],
   }
 }
 
@@ -117,7 +120,7 @@ export async function exploreModel(
 export function refusedBy(model: TModel, closed: ClosedModel, checkpoint: Checkpoint | undefined): string[] {
   const refused = [...closed.refused]
   if (model.world.running) refused.push('it has `clocks running`: use `muster simulate`')
-  if (checkpoint && checkpoint.hash !== hashOf(closed))
+  if (checkpoint && !belongsTo(checkpoint, closed))
     refused.push(`the checkpoint belongs to another model or spec version: ${checkpoint.model}`)
   return refused
 }

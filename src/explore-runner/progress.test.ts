@@ -6,6 +6,7 @@ function linesIn(seconds: number, isTTY: boolean, more = {}): string[] {
   let now = 0
   const print = progressLine(
     'M',
+    0,
     { isTTY, columns: 80, write: text => lines.push(String(text)) > 0 },
     () => now,
     () => 70 * 2 ** 20,
@@ -20,8 +21,9 @@ test('a log gets lines at increasing intervals, which name the growing variables
   const lines = linesIn(200, false)
   expect(lines.map(line => Number.parseInt(line, 10))).toEqual([5, 10, 20, 40, 80, 140, 200])
   expect(lines[0]).toBe(
-    '5 s: M: depth 9, 5,000 distinct, growing: Beacon.round (reached 1,200), 1,800/s, frontier 7, 70 MB\n',
+    '5 s: M: depth 9, 5,000 distinct, growing: Beacon.round (reached 1,200), 1,000 distinct/s, frontier 7, 70 MB\n',
   )
+  expect(lines[1]).not.toContain('growing')
 })
 
 test('a later phase is named, with its own progress', () => {
@@ -36,7 +38,7 @@ test('a terminal gets one line that fits, and none from a short search', () => {
 
 test('growth is measured rarely if measuring it is slow', () => {
   let [now, asked] = [0, 0]
-  const print = progressLine('M', { isTTY: true, columns: 80, write: () => true }, () => now)
+  const print = progressLine('M', 0, { isTTY: true, columns: 80, write: () => true }, () => now)
   const growing = () => {
     asked++
     now += 200

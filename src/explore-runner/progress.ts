@@ -11,6 +11,8 @@ const searchShare = 50
 /** Returns a function that prints a search's phase, progress and growing variables, and the memory of the process, after a few seconds. */
 export function progressLine(
   model: string,
+  /** The number of states that come from a checkpoint. */
+  resumed: number,
   stderr: Pick<NodeJS.WriteStream, 'isTTY' | 'write' | 'columns'> = process.stderr,
   clock: () => number = Date.now,
   resident: () => number = process.memoryUsage.rss,
@@ -19,12 +21,15 @@ export function progressLine(
   let due = stderr.isTTY ? terminal.first : log.first
   let grown: readonly Growth[] = []
   let growthDue = 0
+  const reached = new Map<string, number>()
   return now => {
     const spent = clock() - begun
     if (spent < due) return
     due = spent + (stderr.isTTY ? terminal.pause : Math.min(spent, log.longest))
     if (spent >= growthDue && !now.phase) {
-      grown = now.growing?.() ?? []
+      const all = now.growing?.() ?? []
+      grown = all.filter(one => Math.abs(one.reached) > (reached.get(one.what) ?? 0))
+      for (const one of grown) reached.set(one.what, Math.abs(one.reached))
       growthDue = spent + searchShare * (clock() - begun - spent)
     }
     const { phase } = now
@@ -34,7 +39,7 @@ export function progressLine(
       : [
           `depth ${now.depth}, ${count(now.distinct)} distinct`,
           ...grown.slice(0, stderr.isTTY ? 1 : 2).map(one => `growing: ${growthText(one)}`),
-          `${count(Math.round((now.generated / spent) * 1000))}/s`,
+          `${count(Math.round(((now.distinct - resumed) / spent) * 1000))} distinct/s`,
           `frontier ${count(now.frontier)}`,
         ]
     const text = `${model}: ${doing.join(', ')}, ${Math.round(resident() / 2 ** 20)} MB`

@@ -82,6 +82,7 @@ export function findingText(finding: Finding, ink: Colours): string[] {
     title,
     ...wrapped(`      ${finding.text}`, 6).map(ink.dim),
     ...steps,
+    ...(finding.witness ? wrapped(`      now ${finding.property} is false for ${finding.witness}`, 8) : []),
     ...(finding.missingFairness
       ? wrapped(`      missing fairness, if a real node has it: ${finding.missingFairness.join(', or ')}`, 8)
       : []),

@@ -5,9 +5,14 @@ import type { Story, StoryStep } from './story.ts'
 export function mermaid(story: Story): string {
   const names = story.nodes.map(id => `n${id}`)
   const lines = ['sequenceDiagram', ...story.nodes.map(id => `    participant n${id} as node ${id}`)]
+  const undelivered = (step: number): string[] =>
+    (story.undelivered ?? [])
+      .filter(one => one.sent === step)
+      .map(one => `    ${names[one.from]}--)${names[one.to]}: ${text(`${one.name} has not arrived`)}`)
+  lines.push(...undelivered(-1))
   for (const [i, step] of story.steps.entries()) {
     if (i === story.loop) lines.push('    loop forever')
-    lines.push(`    ${lineOf(step, names)}`)
+    lines.push(`    ${lineOf(step, names)}`, ...undelivered(i))
   }
   if (story.loop !== undefined) lines.push('    end')
   if (story.property !== undefined)

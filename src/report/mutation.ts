@@ -1,7 +1,7 @@
 import type { Mutant } from '../lang/mutants.ts'
 import { type Colours, plain, wrapped } from './check-text.ts'
 
-export type MutantStatus = 'killed' | 'survived' | 'looks equivalent' | 'undecided' | 'does not check'
+export type MutantStatus = 'killed' | 'survived' | 'looks equivalent' | 'undecided' | 'not reached' | 'does not check'
 
 export interface Outcome {
   readonly mutant: Mutant
@@ -17,24 +17,27 @@ interface NamedMutant {
 
 /** The mutation score by operator, followed by every mutant that was not killed, with its line. */
 export function mutationText(results: readonly Outcome[], named: readonly NamedMutant[], ink: Colours = plain): string {
-  const fates: readonly MutantStatus[] = ['killed', 'survived', 'looks equivalent', 'undecided']
+  const fates: readonly MutantStatus[] = ['killed', 'survived', 'looks equivalent', 'undecided', 'not reached']
   const count = (fate: MutantStatus, operator?: string) =>
     results.filter(one => one.fate === fate && (operator === undefined || one.mutant.operator === operator)).length
   const row = (name: string, operator?: string) =>
     `  ${name.padEnd(16)}${fates.map(fate => String(count(fate, operator)).padStart(fate.length + 2)).join('')}`
   const names = [...new Set(results.map(one => one.mutant.operator))].sort()
-  const decided = count('killed') + count('survived')
+  const all = results.length - count('does not check')
+  const byScenarios = results.filter(one => one.by?.startsWith('"')).length
+  const percent = (n: number): string => `${((100 * n) / all).toFixed(0)} %`
   const score =
-    decided === 0
+    all === 0
       ? ''
-      : `, score ${((100 * count('killed')) / decided).toFixed(0)} % without those that look equivalent`
+      : `, score ${percent(count('killed'))}, or ${percent(count('killed') - byScenarios)} without scenarios`
   return `${[
-    `${ink.bold('mutants')}  ${results.length - count('does not check')} that compile${score}`,
+    `${ink.bold('mutants')}  ${all} that compile${score}`,
     `  ${'operator'.padEnd(16)}${fates.map(fate => `  ${fate}`).join('')}`,
     ...names.map(name => row(name, name)),
     row('all'),
     ...listed('survived', results, ink),
     ...listed('undecided', results, ink),
+    ...listed('not reached', results, ink),
     ...listed('looks equivalent', results, ink),
     ...(named.length > 0 ? [ink.bold('named mutants')] : []),
     ...named.map(one => `  ${one.caught ? ink.good('caught') : ink.bad('MISSED')} ${one.name} by ${one.by.join(', ')}`),

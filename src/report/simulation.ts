@@ -13,8 +13,12 @@ export function simulationText(one: Simulation, cpuSeconds: number, command: str
   const lines = [`${ink.bold(one.model)}  ${verdict}  ${ink.dim(counts)}`]
   if (one.limit !== undefined) lines.push(`  stopped at the limit of ${one.limit}`)
   if (one.found) {
-    const { run, length, finding, shortest } = one.found
-    const how = shortest ? 'a shortest counterexample' : 'no step can be removed'
+    const { run, length, finding, shortest, partly } = one.found
+    const how = shortest
+      ? 'a shortest counterexample'
+      : partly
+        ? 'shrinking has reached its limit'
+        : 'no step can be removed'
     lines.push(ink.dim(`  found by walk ${run} after ${length} steps, shrunk to ${finding.length}: ${how}`))
     lines.push(...findingText(finding, ink))
   }

@@ -44,7 +44,16 @@ export function storyOfPath(space: Space, finding: Finding): Story {
   }
   const { property, text, loop } = finding
   const nodes = model.nodes.map(one => one.self)
-  return { title: model.name, property, text, nodes, steps, start, ...(loop !== undefined && { loop }) }
+  return {
+    title: model.name,
+    property,
+    text,
+    nodes,
+    steps,
+    start,
+    undelivered: inFlight.undelivered(steps),
+    ...(loop !== undefined && { loop }),
+  }
 }
 
 const networkActions = new Set(['split', 'heal', 'cut', 'mend', 'tick'])
@@ -85,6 +94,7 @@ class InFlightMessages {
   readonly #space: Space
   #state: Int32Array
   readonly #sent = new Map<string, number[]>()
+  readonly #all: NonNullable<StoryStep['takes']>[] = []
 
   constructor(space: Space, state: Int32Array) {
     this.#space = space
@@ -106,6 +116,12 @@ class InFlightMessages {
     }
   }
 
+  undelivered(steps: readonly StoryStep[]): NonNullable<Story['undelivered']> {
+    const id = ({ sent, from, to, name }: NonNullable<StoryStep['takes']>) => `${sent} ${from} ${to} ${name}`
+    const taken = new Set(steps.map(({ takes }) => takes && id(takes)))
+    return this.#all.filter(one => !taken.has(id(one)))
+  }
+
   #take(to: number, input: number, keep: boolean): StoryStep['takes'] {
     const known = this.#sent.get(`${to} ${input}`) ?? []
     const consumes = this.#space.model.world.duplicating !== Number.POSITIVE_INFINITY
@@ -115,6 +131,8 @@ class InFlightMessages {
   }
 
   #recordSend(to: number, input: number, at: number): void {
+    const from = (this.#space.parts.locals[to] as Locals).sender(input) - 1
+    this.#all.push({ sent: at, from, to, name: this.#name(to, input) })
     this.#sent.set(`${to} ${input}`, [...(this.#sent.get(`${to} ${input}`) ?? []), at])
   }
   #forget(node: number): void {

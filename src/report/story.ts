@@ -12,6 +12,8 @@ export interface Story {
   readonly steps: readonly StoryStep[]
   /** The index of the step at which the cycle of a liveness counterexample begins. */
   readonly loop?: number
+  /** The messages of a counterexample that were sent, and neither received nor lost in a step. */
+  readonly undelivered?: readonly NonNullable<StoryStep['takes']>[]
   /** The state of each node before the first step. */
   readonly start: readonly NodeSnapshot[]
 }

@@ -92,3 +92,37 @@ describe('the acts', () => {
     expect(await play(acts)).toEqual({ ok: true, title: 's' })
   })
 })
+
+test.each([
+  ['crash 2  settle  expect 1.told', undefined],
+  ['cut 1 to 2  settle  expect 1.told and 2.told and 2.heard == 0', undefined],
+  ['crash 2  settle  expect not 1.told  run Lost(peer: 2) at 1', undefined],
+  ['deliver Second to 2', 'Second cannot overtake First on a stream'],
+  ['settle  crash 1  restart 1  settle  expect 2.heard == 4', 'notThree is violated after 10001 ms'],
+])('a scenario plays in the world of its model: %s', async (acts, why) => {
+  const text = `message First
+    message Second
+    signal Lost(peer: Node)
+    machine Peer {
+      state { told: bool = false  heard: int = 0 }
+      on start { if self == 1 { send First to 2  send Second to 2 } }
+      on First { heard := heard + 1 }
+      on Second { heard := heard + 1 }
+      on Lost { told := true }
+    }
+    stack Peers = Peer
+    model Pair {
+      nodes 2 of Peers
+      world { links stream, notice Lost }
+      always notThree: 2.heard != 3
+      always silent: 2.heard == 0
+      expect violated silent
+    }
+    scenario "s" on Pair { ${acts} }`
+  const { program } = await loadSources([{ module: 'pair', file: 'pair.mu', text }])
+  const played = runScenario(program.modules.get('pair').scenarios[0], {
+    program,
+    machineOf: await linkMachines(program),
+  })
+  expect(played.failure?.why.split(':')[0]).toBe(why)
+})

@@ -1,15 +1,17 @@
 import { misfit } from '../core/fits.ts'
 import { type AnyMachine, Breach, type Named, type NodeId } from '../core/machine.ts'
 import type { Shape } from '../core/shape.ts'
-import { type Node, type NodeStep, whyCheckerOnly } from '../core/stack.ts'
-import { key, rec, type Value } from '../core/value.ts'
+import { type Node, whyCheckerOnly } from '../core/stack.ts'
+import { rec, type Value } from '../core/value.ts'
+import { close } from '../explore/model/close.ts'
+import type { ClosedModel } from '../explore/model/closed.ts'
 import { show } from '../explore/model/difference.ts'
 import { type Environment, evaluate } from '../lang/interpret/evaluate.ts'
 import type { TAct, TExpr, TModel, TProgram, TScenario } from '../lang/typed.ts'
+import type { Transmission } from './fault.ts'
 import { LatestEffects } from './scenario-effects.ts'
-import { createSim, type Sim } from './sim.ts'
-import { type Watching, watchers } from './sim-monitors.ts'
-import { calmLinks, type InFlight } from './sim-net.ts'
+import { ScenarioWorld } from './scenario-world.ts'
+import type { Sim } from './sim.ts'
 
 export type ScenarioResult =
   | { readonly ok: true; readonly title: string }
@@ -33,58 +35,62 @@ interface Link {
   readonly record?: (node: NodeId, line: string) => void
 }
 
-/** The seed is fixed, so ranged timers always draw the same delays. */
-const seed = 1
 /** Milliseconds that `deliver` waits for its message. */
 const deliveryTimeout = 10_000
 
 /**
  * Runs a scenario in the simulation. All nodes are up at first, unless the model's world has views and `restarts`: then
- * `restart` boots them. A failed assertion of a monitor ends the scenario.
+ * `restart` boots them. A failed assertion or a violated invariant ends the scenario.
  */
 export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
   const { model, title } = scenario
-  const configured = configureModel(model, link)
+  const closed = close(model, link.program, link.machineOf)
   const failed = (act: TAct | undefined, why: string, values: ScenarioFailure['values'], time: number) => {
     const { line, column } = act?.span ?? scenario.span
     return { ok: false, title, failure: { file: scenario.file, line, column, why, values, time } } as const
   }
-  if ('refused' in configured) return failed(undefined, configured.refused.join('; '), [], 0)
-  const { nodes } = configured
+  if (closed.refused.length > 0) return failed(undefined, closed.refused.join('; '), [], 0)
+  const { nodes } = closed
   const unplayable = model.world.initially
     ? '`initially` works only in the model checker: a scenario gives signals with `run`'
     : nodes.map(one => whyCheckerOnly(one.stack)).find(why => why !== undefined)
   if (unplayable) return failed(undefined, unplayable, [], 0)
-  const monitors = watchers(model.monitors, link.machineOf)
   const effects = new LatestEffects(scenario.acts)
-  const { world } = model
-  const sim = createSim({
-    nodes,
-    seed,
-    linkRules: world,
-    world: world.views ? { kind: 'views', signals: world.views } : { kind: 'links', links: calmLinks },
-    ...(world.gone && { gone: world.gone.name }),
-    ...(link.record && { record: link.record }),
-    observe: (node, step: NodeStep) => {
-      monitors.step(node, step)
-      effects.add(step)
-    },
-  })
-  if (!(world.views && world.faults.restarts > 0)) for (const { self } of nodes) sim.start(self)
+  const world = new ScenarioWorld(
+    withInvariants(withoutScriptedNotices(closed, scenario), model),
+    step => effects.add(step),
+    link.record,
+  )
+  const { sim } = world
   for (const act of scenario.acts) {
     if (act.kind !== 'expectThat') effects.clear()
-    const player = { sim, link, model, monitors, effects, nodes }
-    const failure = play(act, player) ?? runtimeFailure(sim, monitors)
+    const failure = play(act, { sim, link, model, world, effects, nodes }) ?? runtimeFailure(world)
     if (failure) return failed(act, failure.why, failure.values ?? [], sim.clock.now())
   }
   return { ok: true, title }
+}
+
+/** A scenario that gives the notice of a broken connection itself decides when each one arrives. */
+function withoutScriptedNotices(closed: ClosedModel, { acts }: TScenario): ClosedModel {
+  const { notice, ...world } = closed.world
+  return acts.some(act => act.kind === 'run' && act.signal.name === notice?.name) ? { ...closed, world } : closed
+}
+
+/** Keeps the invariants that the model claims, unless only the model checker can evaluate them or say where they apply. */
+function withInvariants({ begins, ...closed }: ClosedModel, { expect }: TModel): ClosedModel {
+  if ([begins, ...closed.bounds].some(one => one?.reads.mail)) return { ...closed, bounds: [], properties: [] }
+  const properties = closed.properties.filter(
+    ({ temporal, name, reads }) =>
+      temporal === 'always' && !reads.mail && !reads.stuck && !expect.violated.some(one => one.property === name),
+  )
+  return { ...closed, ...(begins && { begins }), properties }
 }
 
 interface Player {
   readonly sim: Sim
   readonly link: Link
   readonly model: TModel
-  readonly monitors: Watching
+  readonly world: ScenarioWorld
   readonly effects: LatestEffects
   readonly nodes: readonly Node[]
 }
@@ -94,29 +100,35 @@ interface ActFailure {
   readonly values?: ScenarioFailure['values']
 }
 
-/** Reports a runtime error in the spec or a failed assertion of a monitor, either of which may follow any act. */
-function runtimeFailure(sim: Sim, monitors: Watching): ActFailure | undefined {
+/** Reports a runtime error in the spec, a failed assertion or a violated invariant, any of which may follow any act. */
+function runtimeFailure({ sim, checker }: ScenarioWorld): ActFailure | undefined {
   const halted = sim.halted()
   if (halted) return { why: `node ${halted.node} halted: ${halted.why.message}` }
-  const broken = monitors.broken()
-  return broken && { why: `${broken.property} of ${broken.monitor} is violated at node ${broken.node}` }
+  const broken = checker.monitors.broken()
+  if (broken) return { why: `${broken.property} of ${broken.monitor} is violated at node ${broken.node}` }
+  checker.invalidate()
+  checker.check()
+  const { violation, brief } = checker
+  // A model claims no invariant beyond its bounds. A runtime error in a monitor counts anywhere.
+  if (!violation || (violation.beyond !== undefined && brief?.property !== 'breach')) return undefined
+  return { why: `${brief?.property} is violated after ${violation.at} ms: ${violation.why}` }
 }
 
 function play(act: TAct, player: Player): ActFailure | undefined {
-  const { sim } = player
+  const { sim, world } = player
   switch (act.kind) {
     case 'settle':
-      return void sim.run(act.ms)
+      return void world.run(act.ms)
     case 'heal':
-      return void reconnect(sim, () => sim.reach.heal())
+      return void world.reconnect(() => sim.reach.heal())
     case 'split':
-      return void reconnect(sim, () => sim.reach.split(act.groups))
+      return void world.reconnect(() => sim.reach.split(act.groups))
     case 'cut':
-      return void reconnect(sim, () => sim.reach.cut(act.from, act.to))
+      return void world.reconnect(() => sim.reach.cut(act.from, act.to))
     case 'mend':
-      return void reconnect(sim, () => sim.reach.mend(act.from, act.to))
+      return void world.reconnect(() => sim.reach.mend(act.from, act.to))
     case 'crash':
-      return crash(player, act.node)
+      return sim.up(act.node) ? void sim.crash(act.node, 'now') : { why: `node ${act.node} is down` }
     case 'restart':
       return sim.up(act.node) ? { why: `node ${act.node} is up` } : void sim.start(act.node)
     case 'pause':
@@ -125,7 +137,7 @@ function play(act: TAct, player: Player): ActFailure | undefined {
       return void sim.resume(act.node)
     case 'deliver':
     case 'lose':
-      return deliverOrLose(act, sim)
+      return deliverOrLose(act, player)
     case 'forge':
       return forge(act, player)
     case 'fire': {
@@ -139,18 +151,6 @@ function play(act: TAct, player: Player): ActFailure | undefined {
     case 'expectThat':
       return expectation(act.condition, act.text, player)
   }
-}
-
-function reconnect(sim: Sim, change: () => void): void {
-  change()
-  sim.reconnected()
-}
-
-function crash({ sim, monitors }: Player, node: NodeId): ActFailure | undefined {
-  if (!sim.up(node)) return { why: `node ${node} is down` }
-  monitors.crash(node)
-  sim.crash(node, 'now')
-  return undefined
 }
 
 /** A message that no node has sent arrives now, whatever the state of the network. */
@@ -167,17 +167,26 @@ function forge({ message, from, to }: TAct & { readonly kind: 'forge' }, player:
 }
 
 /** A message in flight arrives now, or never. If there is none, `lose` takes the next one, and `deliver` waits for it. */
-function deliverOrLose(act: TAct & { readonly kind: 'deliver' | 'lose' }, sim: Sim): ActFailure | undefined {
-  const { net, clock } = sim
-  if (!net) return { why: 'there are no messages in this world' }
-  const fits = ({ from, to, message }: InFlight) =>
-    message.kind === act.message.name && to === act.to && (act.from === undefined || from === act.from)
-  const find = () => net.inFlight().find(fits)
+function deliverOrLose(
+  act: TAct & { readonly kind: 'deliver' | 'lose' },
+  { world, model }: Player,
+): ActFailure | undefined {
+  if (model.world.views) return { why: 'there are no messages in this world' }
+  const { links } = world
+  const fits = ({ from, to, message }: Omit<Transmission, 'at' | 'nth'>) =>
+    message === act.message.name && to === act.to && (act.from === undefined || from === act.from)
+  const find = () => [...links.inFlight.keys()].find(one => fits({ ...one, message: one.message.kind }))
   const flying = find()
-  if (act.kind === 'lose') return void (flying ? net.lose(flying) : net.loseNext(fits))
-  if (!flying) clock.run(clock.now() + deliveryTimeout, () => find() !== undefined)
+  if (act.kind === 'lose') {
+    if (flying) links.lose(flying)
+    else world.toLose = fits
+    return undefined
+  }
+  if (!flying) world.run(deliveryTimeout, () => find() !== undefined)
   const found = find()
-  if (found) return void net.deliver(found)
+  const ahead = found && links.aheadOf(found)
+  if (ahead) return { why: `${act.message.name} cannot overtake ${ahead.message.kind} on a ${model.world.transport}` }
+  if (found) return void links.deliver(found)
   const from = act.from === undefined ? '' : ` from ${act.from}`
   return { why: `no ${act.message.name}${from} to ${act.to} came by` }
 }
@@ -198,7 +207,7 @@ function expectation(condition: TExpr, text: string, player: Player): ActFailure
 
 /** The environment in which expressions are evaluated. It records in `seen` the values that they read. */
 function environment(player: Player, seen: Map<string, string>): Environment {
-  const { sim, link, model, monitors } = player
+  const { sim, link, model, world } = player
   const ids = idsOf(model)
   return {
     program: link.program,
@@ -215,7 +224,7 @@ function environment(player: Player, seen: Map<string, string>): Environment {
       const { stack } = player.nodes.find(one => one.self === node) as Node
       const index = stack.machines.findIndex(one => one.name === machine)
       const value = (sim.state(node)[index] as unknown as Readonly<Record<string, Value>>)[name] as Value
-      seen.set(`${node}.${machine}.${name}`, key(value))
+      seen.set(`${node}.${machine}.${name}`, show(value))
       return value
     },
     viewConfig: (node, machine) => {
@@ -228,7 +237,7 @@ function environment(player: Player, seen: Map<string, string>): Environment {
     monitorField: (monitor, field) => {
       const latest = player.effects.field(monitor, field)
       if (latest !== undefined) seen.set(`${monitor}(${field})`, show(latest))
-      return latest ?? monitors.field(monitor, field)
+      return latest ?? world.checker.monitors.field(monitor, field)
     },
   }
 }
@@ -251,37 +260,4 @@ function idsOf(model: TModel): ReadonlyMap<string, readonly NodeId[]> {
 
 function members(group: TModel['groups'][number]): NodeId[] {
   return Array.from({ length: group.count }, (_, i) => group.first + i)
-}
-
-/** The nodes of a model with the configurations that it gives them. */
-function configureModel(model: TModel, link: Link): { nodes: Node[] } | { refused: string[] } {
-  const ids = idsOf(model)
-  const asks = (): never => {
-    throw new Error('a configuration asks about a state')
-  }
-  const world = {
-    viewField: asks,
-    viewConfig: asks,
-    viewUp: asks,
-    viewPaused: asks,
-    connected: asks,
-    monitorField: asks,
-    healed: true,
-  }
-  const env: Environment = { program: link.program, ...world, group: name => ids.get(name) ?? [] }
-  const refused: string[] = []
-  const nodes = model.groups.flatMap(group =>
-    members(group).map(self => {
-      const machines = group.stack.machines.map(one => link.machineOf(one.name))
-      const contexts = machines.map(machine => {
-        const settings = group.configs.get(machine.name) ?? []
-        const given = settings.map(({ name, value }) => [name, evaluate(value, env, model.file)] as const)
-        const made = machine.configure(self, Object.fromEntries(given))
-        if ('refused' in made) refused.push(...made.refused.map(why => `node ${self}, ${machine.name}: ${why}`))
-        return { self, config: 'config' in made ? made.config : undefined }
-      })
-      return { stack: { name: group.stack.name, machines }, self, contexts }
-    }),
-  )
-  return refused.length > 0 ? { refused } : { nodes }
 }

@@ -36,9 +36,6 @@ export interface SimNet {
   readonly send: (from: NodeId, to: NodeId, message: Named) => void
   /** Lists the messages in the order in which they were sent. */
   readonly inFlight: () => readonly InFlight[]
-  /** These two deliver or drop a message at once, instead of at its arrival time. */
-  readonly deliver: (one: InFlight) => void
-  readonly lose: (one: InFlight) => void
   /** Drops the next message that `matches`. */
   readonly loseNext: (matches: (one: InFlight) => boolean) => void
   readonly reach: Reach
@@ -78,7 +75,7 @@ export function reach(): Reach {
 }
 
 export function simNet(clock: SimClock, r: Random, links: Links, arrive: (one: InFlight) => void): SimNet {
-  const inFlight = new Map<InFlight, () => void>()
+  const inFlight = new Set<InFlight>()
   const connected = reach()
   const pending = new Map<NodeId, number>()
   const free = new Map<NodeId, number>()
@@ -89,20 +86,15 @@ export function simNet(clock: SimClock, r: Random, links: Links, arrive: (one: I
   function launch(one: InFlight, delay: number): void {
     if ((pending.get(one.to) ?? 0) >= links.capacity) return
     count(one.to, 1)
-    const land = clock.at(clock.now() + delay, () => arriveIfReached(one))
-    inFlight.set(one, land)
-  }
-
-  function take(one: InFlight): boolean {
-    inFlight.get(one)?.()
-    if (!inFlight.delete(one)) return false
-    count(one.to, -1)
-    return true
+    clock.at(clock.now() + delay, () => arriveIfReached(one))
+    inFlight.add(one)
   }
 
   /** A partition also drops the messages that were already in flight. At the receiver, messages queue for service. */
   function arriveIfReached(one: InFlight): void {
-    if (!take(one) || !connected.reaches(one.from, one.to)) return
+    inFlight.delete(one)
+    count(one.to, -1)
+    if (!connected.reaches(one.from, one.to)) return
     if (links.service === 0) {
       arrive(one)
       return
@@ -131,9 +123,7 @@ export function simNet(clock: SimClock, r: Random, links: Links, arrive: (one: I
         }
       }
     },
-    inFlight: () => [...inFlight.keys()],
-    deliver: arriveIfReached,
-    lose: one => void take(one),
+    inFlight: () => [...inFlight],
     loseNext: matches => {
       toLose = matches
     },

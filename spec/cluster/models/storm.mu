@@ -28,3 +28,17 @@ model ClusterStorm of ClusterGuarantees {
   }
   monitors ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
 }
+
+/// For steered walks: the same faults at any node, any number of times. `Console` has names for four commands.
+model ClusterDeep of ClusterStorm {
+  world {
+    timers early <= 100
+    operator Kill at members
+    operator Unplug(node in { 1, 2, 3 }) at room
+    operator Part(alone in { 1, 2, 3 }) at room
+    operator Tear(alone in { 1, 2, 3 }) at room
+    operator LoseToken(node in { 1, 2, 3 }) at room
+    operator Fail at members
+    operator Command(wish in { Redefine, Restore, Cleanup, Standby, Shutdown, FenceFirst }) at members <= 4
+  }
+}

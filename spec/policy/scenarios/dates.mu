@@ -3,7 +3,12 @@
 use policy/dates: Instant, Bounds
 use policy/models/calendar: EvaluateDate, PolicyCalendar
 
-scenario "a period includes its beginning but not its end, which may be in local time" on PolicyCalendar {
+/// These expressions need not match.
+model AnyDates of PolicyCalendar {
+  always sameCalendar: true
+}
+
+scenario "a period includes its beginning but not its end, which may be in local time" on AnyDates {
   run EvaluateDate(Period(Some(Instant(100, false)), Some(Instant(260, true))), 99, 60) at 1
   expect not 1.matches and 1.changes == { 100, 200 }
   run EvaluateDate(Period(Some(Instant(100, false)), None), 100, 60) at 1
@@ -12,14 +17,14 @@ scenario "a period includes its beginning but not its end, which may be in local
   expect not 1.matches and 1.changes == {}
 }
 
-scenario "a date_spec may change whenever one of its units does" on PolicyCalendar {
+scenario "a date_spec may change whenever one of its units does" on AnyDates {
   run EvaluateDate(Recurrence({ Seconds: Bounds(Some(11), None), Minutes: Bounds(None, None) }), 10, 0) at 1
   expect not 1.matches and 1.changes == { 11, 60 }
   run EvaluateDate(Recurrence({ Hours: Bounds(None, Some(0)), Months: Bounds(None, None) }), 10, 5_400) at 1
   expect not 1.matches and 1.changes == { 1_800, 81_000 }
 }
 
-scenario "2100 is no leap year" on PolicyCalendar {
+scenario "2100 is no leap year" on AnyDates {
   run EvaluateDate(
     Recurrence({ Months: Bounds(Some(3), None), YearDays: Bounds(Some(60), Some(60)) }),
     4_107_542_400,

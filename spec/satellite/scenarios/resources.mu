@@ -41,7 +41,12 @@ scenario "a satellite that reconnects within its grace period keeps its resource
   expect OnSatellite.running and not OnSatellite.stopped and not OnSatellite.shot and 3.Controller.idle
 }
 
-scenario "a membership change of the ring begins the grace period again" on RemoteOrphaned {
+/// The satellite itself is lost too, so it is fenced.
+model RemoteOrphanedAndLost of RemoteOrphaned {
+  always untouched: true
+}
+
+scenario "a membership change of the ring begins the grace period again" on RemoteOrphanedAndLost {
   settle
   run Isolate at 1
   settle for 15s

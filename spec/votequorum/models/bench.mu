@@ -83,9 +83,13 @@ fn nodelist(votes: map<Node, int>): Settings = Settings(votes: votes, expectedVo
 
 fn memberships(): set<set<Node>> = { { 1 }, { 1, 2 }, { 1, 2, 3 } }
 
-/// Node 1 of three is quorate on exactly the rings that have another member.
-model OneOfThree {
+/// For scenarios, which also change votes and register devices.
+model FirstOfThree {
   nodes 1 of VoteBenches { Votequorum { votes: { 1: 1, 2: 1, 3: 1 } } }
+}
+
+/// Node 1 of three is quorate on exactly the rings that have another member.
+model OneOfThree of FirstOfThree {
   world {
     operator FormRing(seq in { 1 }, members in memberships(), expected in { 3 }) at any node <= 2
   }

@@ -3,9 +3,9 @@
 use totem/types: Deliver, Regular
 use votequorum/messages: Settings, GetInfo, SetDeviceVotes, Reload, RegisterDevice, UnregisterDevice, RenameDevice,
   PollDevice, SetMasterWins
-use votequorum/models/bench: Collect, Echo, FormRing, ringNumber, nodeInfo, deviceInfo, deviceWith, OneOfThree
+use votequorum/models/bench: Collect, Echo, FormRing, ringNumber, nodeInfo, deviceInfo, deviceWith, FirstOfThree
 
-scenario "a device is registered when its name is delivered" on OneOfThree with {
+scenario "a device is registered when its name is delivered" on FirstOfThree with {
   Votequorum { device: deviceWith(None) }
 } {
   run RegisterDevice("") at 1
@@ -33,7 +33,7 @@ scenario "a device is registered when its name is delivered" on OneOfThree with 
     ]
 }
 
-scenario "the first name wins, until no member has the device" on OneOfThree {
+scenario "the first name wins, until no member has the device" on FirstOfThree {
   run FormRing(1, { 1, 2 }, 3) at 1
   run RegisterDevice("q") at 1
   run Deliver(DeviceRegistration("", true), from: 2) at 1
@@ -49,7 +49,7 @@ scenario "the first name wins, until no member has the device" on OneOfThree {
   expect 1.deviceName == None
 }
 
-scenario "requests need a registered device, its name and the current ring" on OneOfThree {
+scenario "requests need a registered device, its name and the current ring" on FirstOfThree {
   run UnregisterDevice("q") at 1
   run RenameDevice("q", "r") at 1
   run PollDevice("q", true, ringNumber(9)) at 1
@@ -76,7 +76,7 @@ scenario "requests need a registered device, its name and the current ring" on O
   expect 1.outputs == [Answers(Poll, InvalidParameter), Answers(Poll, WrongRing)]
 }
 
-scenario "a renamed device answers to its new name" on OneOfThree {
+scenario "a renamed device answers to its new name" on FirstOfThree {
   run RegisterDevice("q") at 1
   run FormRing(1, { 1, 2 }, 3) at 1
   run RenameDevice("q", "r") at 1
@@ -88,7 +88,7 @@ scenario "a renamed device answers to its new name" on OneOfThree {
   expect 1.outputs == [Answers(Rename, Ok), Casts(DeviceRename("q", "r")), Answers(AllowMasterWins, Ok)]
 }
 
-scenario "a vote lasts until the timeout after the last poll" on OneOfThree with {
+scenario "a vote lasts until the timeout after the last poll" on FirstOfThree with {
   Votequorum { device: deviceWith(None) }
 } {
   run RegisterDevice("q") at 1
@@ -112,7 +112,7 @@ scenario "a vote lasts until the timeout after the last poll" on OneOfThree with
     == [Casts(nodeInfo(1, 1, 5, { First, Quorate, DeviceRegistered })), Decides(false, 1, 3, 5), Shows(1, false)]
 }
 
-scenario "a ring waits 30 seconds for a device that has no settings" on OneOfThree {
+scenario "a ring waits 30 seconds for a device that has no settings" on FirstOfThree {
   run RegisterDevice("q") at 1
   run Echo at 1
   run PollDevice("q", false, ringNumber(0)) at 1
@@ -125,7 +125,7 @@ scenario "a ring waits 30 seconds for a device that has no settings" on OneOfThr
   expect 1.outputs == [Casts(nodeInfo(1, 1, 3, { Quorate, DeviceRegistered })), Decides(true, 2, 2, 3), Shows(1, true)]
 }
 
-scenario "a poll or an unregistration releases the synchronisation" on OneOfThree with {
+scenario "a poll or an unregistration releases the synchronisation" on FirstOfThree with {
   Votequorum { speaking: Synchronised }
 } {
   run RegisterDevice("q") at 1
@@ -146,7 +146,7 @@ scenario "a poll or an unregistration releases the synchronisation" on OneOfThre
     == [Answers(Unregister, Ok), Casts(nodeInfo(1, 1, 3, {})), Casts(DeviceRegistration("q", false)), ReleasesSync(5)]
 }
 
-scenario "master_wins needs a member with both the option and the vote" on OneOfThree with {
+scenario "master_wins needs a member with both the option and the vote" on FirstOfThree with {
   Votequorum { device: deviceWith(None) }
 } {
   run RegisterDevice("q") at 1
@@ -162,7 +162,7 @@ scenario "master_wins needs a member with both the option and the vote" on OneOf
   expect 1.outputs == [Decides(true, 2, 3, 5), Shows(1, true), Decides(false, 2, 3, 5), Shows(1, false)]
 }
 
-scenario "an operator sets the votes of the device" on OneOfThree {
+scenario "an operator sets the votes of the device" on FirstOfThree {
   run FormRing(1, { 1, 2 }, 3) at 1
   run SetDeviceVotes(-1) at 1
   expect 1.deviceVotes == 0
@@ -178,7 +178,7 @@ scenario "an operator sets the votes of the device" on OneOfThree {
   expect 1.outputs == [Expects(4), Decides(false, 2, 3, 4), Shows(2, false)]
 }
 
-scenario "the votes of the device fall only to those of a quorate member" on OneOfThree {
+scenario "the votes of the device fall only to those of a quorate member" on FirstOfThree {
   run FormRing(1, { 1, 2 }, 3) at 1
   run Deliver(deviceInfo(9), from: 3) at 1
   run Deliver(deviceInfo(2), from: 2) at 1
@@ -191,7 +191,7 @@ scenario "the votes of the device fall only to those of a quorate member" on One
   expect 1.deviceVotes == 1
 }
 
-scenario "a reload with two_node disables a device that is not registered" on OneOfThree {
+scenario "a reload with two_node disables a device that is not registered" on FirstOfThree {
   run Reload(Settings({ 1: 1, 2: 1 }, None, true, deviceWith(None)), true) at 1
   run Collect at 1
   run RegisterDevice("q") at 1
@@ -201,7 +201,7 @@ scenario "a reload with two_node disables a device that is not registered" on On
   expect 1.pair
 }
 
-scenario "a registered device overrides two_node, but needs valid votes" on OneOfThree {
+scenario "a registered device overrides two_node, but needs valid votes" on FirstOfThree {
   run RegisterDevice("q") at 1
   run Echo at 1
   run Collect at 1
@@ -220,7 +220,7 @@ scenario "a registered device overrides two_node, but needs valid votes" on OneO
   expect 1.operable and 1.deviceVotes == 0
 }
 
-scenario "unchanged votes of the device do not make a poll count before it is delivered" on OneOfThree with {
+scenario "unchanged votes of the device do not make a poll count before it is delivered" on FirstOfThree with {
   Votequorum { device: deviceWith(None) }
 } {
   run RegisterDevice("q") at 1

@@ -4,9 +4,9 @@ use totem/types: Deliver, Regular
 use totem/sync: Turn, SyncTurn, Activate
 use votequorum/messages: RingQuorum, VoteCount, GetQuorum, GetInfo, SetExpectedVotes, SetNodeVotes, CancelWaitForAll,
   Reload, ShutDown
-use votequorum/models/bench: Collect, Echo, FormRing, ringNumber, nodeInfo, deviceInfo, nodelist, OneOfThree
+use votequorum/models/bench: Collect, Echo, FormRing, ringNumber, nodeInfo, deviceInfo, nodelist, FirstOfThree
 
-scenario "a ring is decided only when every member has reported" on OneOfThree {
+scenario "a ring is decided only when every member has reported" on FirstOfThree {
   run GetQuorum at 1
   run Collect at 1
   expect 1.outputs == [Shows(0, false), Counts(VoteCount(1, 2, 3, 3), { 1: Member }, None)]
@@ -44,7 +44,7 @@ scenario "a ring is decided only when every member has reported" on OneOfThree {
   expect take(1.outputs, 2) == [Shows(2, true), Casts(nodeInfo(1, 1, 3, { Quorate }))]
 }
 
-scenario "a node with enough votes reports no quorum before its first ring" on OneOfThree with {
+scenario "a node with enough votes reports no quorum before its first ring" on FirstOfThree with {
   Votequorum { votes: { 1: 1 } }
 } {
   run Regular(ringNumber(1), { 1 }) at 1
@@ -59,7 +59,7 @@ scenario "a node with enough votes reports no quorum before its first ring" on O
     ]
 }
 
-scenario "a node that speaks at once ignores turns" on OneOfThree {
+scenario "a node that speaks at once ignores turns" on FirstOfThree {
   run SyncTurn at 1
   run Turn(5) at 1
   run Activate(5) at 1
@@ -67,14 +67,14 @@ scenario "a node that speaks at once ignores turns" on OneOfThree {
   expect 1.outputs == []
 }
 
-scenario "a node may wait for its turn" on OneOfThree with { Votequorum { speaking: InTurn } } {
+scenario "a node may wait for its turn" on FirstOfThree with { Votequorum { speaking: InTurn } } {
   run FormRing(1, { 1 }, 3) at 1
   run SyncTurn at 1
   run Collect at 1
   expect 1.outputs == [Casts(nodeInfo(1, 1, 3, { First })), ListsNodes({ 1 })]
 }
 
-scenario "only the synchronisation of service 5 counts" on OneOfThree with { Votequorum { speaking: Synchronised } } {
+scenario "only the synchronisation of service 5 counts" on FirstOfThree with { Votequorum { speaking: Synchronised } } {
   run FormRing(1, { 1, 2 }, 3) at 1
   run Turn(4) at 1
   run Activate(4) at 1
@@ -89,7 +89,7 @@ scenario "only the synchronisation of service 5 counts" on OneOfThree with { Vot
   expect 1.outputs == [Decides(true, 2, 2, 3), Shows(1, true)]
 }
 
-scenario "queries tell members from departing, dead and unknown nodes" on OneOfThree {
+scenario "queries tell members from departing, dead and unknown nodes" on FirstOfThree {
   run FormRing(1, { 1, 2, 3 }, 3) at 1
   run FormRing(2, { 1, 2 }, 3) at 1
   run GetInfo(None) at 1
@@ -114,7 +114,7 @@ scenario "queries tell members from departing, dead and unknown nodes" on OneOfT
   expect 1.departed == {}
 }
 
-scenario "the expected votes must cover the votes present, and keep quorum" on OneOfThree {
+scenario "the expected votes must cover the votes present, and keep quorum" on FirstOfThree {
   run FormRing(1, { 1, 2 }, 3) at 1
   run SetExpectedVotes(1) at 1
   run SetExpectedVotes(4) at 1
@@ -133,7 +133,7 @@ scenario "the expected votes must cover the votes present, and keep quorum" on O
   expect 1.outputs == [Expects(1), Expects(2)]
 }
 
-scenario "an inquorate node accepts any expected votes" on OneOfThree {
+scenario "an inquorate node accepts any expected votes" on FirstOfThree {
   run FormRing(1, { 1 }, 3) at 1
   run SetExpectedVotes(9) at 1
   run Echo at 1
@@ -146,13 +146,13 @@ scenario "an inquorate node accepts any expected votes" on OneOfThree {
   expect 1.outputs == [Expects(1), Decides(true, 1, 1, 1), Shows(1, true)]
 }
 
-scenario "a node without votes cannot expect none" on OneOfThree with { Votequorum { votes: { 1: 0, 2: 1 } } } {
+scenario "a node without votes cannot expect none" on FirstOfThree with { Votequorum { votes: { 1: 0, 2: 1 } } } {
   run SetExpectedVotes(0) at 1
   run Collect at 1
   expect 1.outputs == [Answers(SetExpected, InvalidParameter)]
 }
 
-scenario "the votes of a node change only if quorum stays in reach" on OneOfThree {
+scenario "the votes of a node change only if quorum stays in reach" on FirstOfThree {
   run FormRing(1, { 1, 2, 3 }, 3) at 1
   run FormRing(2, { 1, 2 }, 3) at 1
   run SetNodeVotes(4, 1) at 1
@@ -171,7 +171,7 @@ scenario "the votes of a node change only if quorum stays in reach" on OneOfThre
   expect 1.outputs == [Decides(false, 1, 2, 3), Shows(2, false)]
 }
 
-scenario "with two_node, quorum must be at least half of the votes" on OneOfThree with {
+scenario "with two_node, quorum must be at least half of the votes" on FirstOfThree with {
   Votequorum { votes: { 1: 1, 2: 1 }, twoNode: true }
 } {
   run FormRing(1, { 1, 2 }, 2) at 1
@@ -182,7 +182,7 @@ scenario "with two_node, quorum must be at least half of the votes" on OneOfThre
     == [Answers(SetVotes, InvalidParameter), Answers(SetVotes, Ok), Casts(Reconfigure(Some(2), NodeVotes(2)))]
 }
 
-scenario "cancelling wait_for_all gives a majority its quorum" on OneOfThree with {
+scenario "cancelling wait_for_all gives a majority its quorum" on FirstOfThree with {
   Votequorum { waitForAll: Some(true) }
 } {
   run FormRing(1, { 1, 2 }, 3) at 1
@@ -194,7 +194,7 @@ scenario "cancelling wait_for_all gives a majority its quorum" on OneOfThree wit
   expect 1.mine.flags == { Quorate }
 }
 
-scenario "an inquorate node adopts the expected votes of a quorate one, and stops waiting" on OneOfThree with {
+scenario "an inquorate node adopts the expected votes of a quorate one, and stops waiting" on FirstOfThree with {
   Votequorum { expectedVotes: Some(7), waitForAll: Some(true) }
 } {
   run FormRing(1, { 1, 2 }, 3) at 1
@@ -207,7 +207,7 @@ scenario "an inquorate node adopts the expected votes of a quorate one, and stop
   expect 1.outputs == [Decides(true, 2, 2, 3), Shows(1, true)]
 }
 
-scenario "a reload multicasts the votes that it has changed" on OneOfThree {
+scenario "a reload multicasts the votes that it has changed" on FirstOfThree {
   run FormRing(1, { 1, 2 }, 3) at 1
   run Reload(nodelist({ 1: 1, 2: 1, 3: 1 }), true) at 1
   run Collect at 1
@@ -224,7 +224,7 @@ scenario "a reload multicasts the votes that it has changed" on OneOfThree {
   expect 1.floor == 4
 }
 
-scenario "an unusable reload changes nothing" on OneOfThree with { Votequorum { device: deviceWith(None) } } {
+scenario "an unusable reload changes nothing" on FirstOfThree with { Votequorum { device: deviceWith(None) } } {
   run Reload(nodelist({ 1: 1 }), false) at 1
   run Collect at 1
   expect 1.outputs == [Answers(ReadConfig, InvalidParameter)]
@@ -233,7 +233,7 @@ scenario "an unusable reload changes nothing" on OneOfThree with { Votequorum { 
   expect 1.outputs == [Answers(ReadConfig, InvalidParameter), Casts(nodeInfo(1, 1, 5, { First })), Casts(deviceInfo(2))]
 }
 
-scenario "a reload may not disable the tie-breaker of last_man_standing" on OneOfThree with {
+scenario "a reload may not disable the tie-breaker of last_man_standing" on FirstOfThree with {
   Votequorum { votes: { 1: 1, 2: 1 }, lastManStanding: true, tieBreaker: Lowest }
 } {
   run Reload(nodelist({ 1: 1, 2: 1, 3: 1 }), true) at 1
@@ -241,7 +241,7 @@ scenario "a reload may not disable the tie-breaker of last_man_standing" on OneO
   expect 1.outputs == [Answers(ReadConfig, InvalidParameter), Casts(nodeInfo(1, 1, 2, { First }))]
 }
 
-scenario "a reload that removes two_node ends its wait" on OneOfThree with {
+scenario "a reload that removes two_node ends its wait" on FirstOfThree with {
   Votequorum { votes: { 1: 1, 2: 1 }, twoNode: true }
 } {
   run Reload(nodelist({ 1: 1, 2: 1 }), true) at 1
@@ -249,13 +249,13 @@ scenario "a reload that removes two_node ends its wait" on OneOfThree with {
   expect 1.outputs == [Answers(ReadConfig, Ok), Casts(nodeInfo(1, 1, 2, { First }))]
 }
 
-scenario "a node shuts down at once" on OneOfThree {
+scenario "a node shuts down at once" on FirstOfThree {
   run ShutDown at 1
   run Collect at 1
   expect 1.outputs == [Exits]
 }
 
-scenario "with allow_downscale, a node first announces that it leaves" on OneOfThree with {
+scenario "with allow_downscale, a node first announces that it leaves" on FirstOfThree with {
   Votequorum { allowDownscale: true }
 } {
   run FormRing(1, { 1, 2, 3 }, 3) at 1
@@ -267,7 +267,7 @@ scenario "with allow_downscale, a node first announces that it leaves" on OneOfT
   expect 1.outputs == [Exits]
 }
 
-scenario "allow_downscale goes down to the expected votes that an operator has set" on OneOfThree with {
+scenario "allow_downscale goes down to the expected votes that an operator has set" on FirstOfThree with {
   Votequorum { allowDownscale: true }
 } {
   run FormRing(1, { 1, 2, 3 }, 3) at 1
@@ -276,7 +276,7 @@ scenario "allow_downscale goes down to the expected votes that an operator has s
   expect 1.mine.expected == 2
 }
 
-scenario "tracked votes outlast a restart, and cannot be lowered" on OneOfThree with {
+scenario "tracked votes outlast a restart, and cannot be lowered" on FirstOfThree with {
   Votequorum { expectedVotesTracking: true }
 } {
   run FormRing(1, { 1, 2, 3, 4 }, 3) at 1
@@ -288,7 +288,7 @@ scenario "tracked votes outlast a restart, and cannot be lowered" on OneOfThree 
   expect 1.mine.expected == 4 and not 1.quorate
 }
 
-scenario "corosync keeps tracked votes across a reload, but not a restart" on OneOfThree with {
+scenario "corosync keeps tracked votes across a reload, but not a restart" on FirstOfThree with {
   Votequorum { expectedVotesTracking: true, promises: Corosync31, expectedVotes: Some(7) }
 } {
   run FormRing(1, { 1, 2, 3, 4 }, 3) at 1
@@ -299,7 +299,7 @@ scenario "corosync keeps tracked votes across a reload, but not a restart" on On
   expect 1.mine.expected == 3
 }
 
-scenario "a member with two votes ends last_man_standing and its window" on OneOfThree with {
+scenario "a member with two votes ends last_man_standing and its window" on FirstOfThree with {
   Votequorum { lastManStanding: true }
 } {
   run FormRing(1, { 1, 2, 3 }, 3) at 1
@@ -309,7 +309,7 @@ scenario "a member with two votes ends last_man_standing and its window" on OneO
   expect 1.mine.expected == 3 and not 1.lastManActive
 }
 
-scenario "last_man_standing needs a loss, and quorum at the end of its window" on OneOfThree with {
+scenario "last_man_standing needs a loss, and quorum at the end of its window" on FirstOfThree with {
   Votequorum { lastManStanding: true }
 } {
   run FormRing(1, { 1, 2 }, 3) at 1

@@ -31,7 +31,12 @@ scenario "a node that starts again learns from a quorate peer" on Conf with {
   expect 3.quorate and not 3.waiting
 }
 
-scenario "wait_for_all arms again when quorum is lost" on Conf with {
+/// With wait_for_all, a majority is not enough to regain quorum.
+model WaitingAgain of Conf {
+  always majorityRecovers: true
+}
+
+scenario "wait_for_all arms again when quorum is lost" on WaitingAgain with {
   Votequorum { votes: { n: 1 for n in nodes }, waitForAll: Some(true) }
 } {
   restart 1

@@ -21,6 +21,7 @@ export const evidence: Verb = new Verb(
   .option('--uncovered', 'instead list the conditions that were not taken both ways')
   .option('--mutants <n>', 'try this many random mutants of each machine', wholeNumber)
   .option('--seed <n>', 'random seed of the mutants (default: a new one)', wholeNumber)
+  .option('--max-seconds <s>', 'CPU seconds of searches and walks for each mutant', wholeNumber)
   .option('--budget <seconds>', 'choose the models that cover most in this CPU time', wholeNumber)
   .option('--page <file>', 'exit 1 if the table in this Markdown file is stale; may be repeated', repeated)
   .option('--write', 'update the pages, and record the mutants and the choice in evidence.json')

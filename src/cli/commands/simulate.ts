@@ -10,6 +10,7 @@ const walks = new Verb(
   .option('--seed <n>', 'random seed, to reproduce the walks', wholeNumber)
   .option('--runs <n>', 'number of walks', wholeNumber)
   .option('--depth <n>', 'steps per walk', wholeNumber)
+  .option('--steer', 'continue from rare states, search around them, and vary the kinds of fault')
   .option('--max-seconds <s>', 'stop after this many seconds', wholeNumber)
   .option('--max-memory <mb>', 'stop when the walks use this many MB', wholeNumber)
   .option(...spec)

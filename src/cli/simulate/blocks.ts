@@ -2,7 +2,7 @@ import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import type { OneSided } from '../../explore/results/coverage.ts'
 import { noLimits } from '../../explore/results/report.ts'
-import { type Simulation, simulating, type Walks } from '../../explore/search/simulate.ts'
+import { type Simulation, seriesLength, simulating, type Walks } from '../../explore/search/simulate.ts'
 import { sum } from '../../explore/spread/ranks.ts'
 import { drive } from '../../explore-runner/drive.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
@@ -28,7 +28,7 @@ export interface TimedSimulation {
 /** The largest block sizes. Each block of walks has to fill its own step cache. */
 const maxBlockSize = { walks: 10_000, drills: 4 } as const
 
-export const walksTask: Task<Simulated, Required<Walks>, TimedSimulation> = {
+export const walksTask: Task<Simulated, Walks & { readonly first: number }, TimedSimulation> = {
   name: 'walks',
   prepare: async (simulated, { ranks, memoryShares }) => {
     const closed = await closedOf(simulated)
@@ -61,7 +61,9 @@ export async function spreadWalks(
   walks: Walks,
   ended: () => false | string,
 ): Promise<TimedSimulation> {
-  const jobs = blocks(walks.runs, leader.size, maxBlockSize.walks, (first, runs) => ({ ...walks, first, runs }))
+  // A series of steered walks cannot be divided.
+  const [shares, longest] = walks.steer ? [1, seriesLength] : [leader.size, maxBlockSize.walks]
+  const jobs = blocks(walks.runs, shares, longest, (first, runs) => ({ ...walks, first, runs }))
   const done = await leader.farm(walksTask, simulated, jobs, { ended, isLast: one => 'found' in one.simulation })
   const all = done.map(one => one.simulation)
   const runs = sum(all.map(one => one.runs))

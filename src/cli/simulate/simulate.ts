@@ -3,7 +3,7 @@ import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { type Limits, noLimits } from '../../explore/results/report.ts'
-import { simulating, type Walks } from '../../explore/search/simulate.ts'
+import { defaultDepth, simulating, type Walks } from '../../explore/search/simulate.ts'
 import { defaultMemoryLimit, drive, interruptible, stopCondition } from '../../explore-runner/drive.ts'
 import { clearProgress, ink } from '../../explore-runner/explore-models.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
@@ -22,6 +22,7 @@ interface SimulateOptions {
   readonly seed?: number
   readonly runs?: number
   readonly depth?: number
+  readonly steer?: boolean
   readonly maxSeconds?: number
   readonly maxMemory?: number
   readonly json?: boolean
@@ -29,7 +30,6 @@ interface SimulateOptions {
 }
 
 const defaultWalks = 10_000
-const defaultDepth = 500
 const defaultTimedRuns = 100
 const defaultSeconds = 60
 
@@ -54,6 +54,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   if (unknown !== undefined) return refuse(unknownModelMessage(unknown, all))
   const machineOf = await linkMachines(specs.program)
   const seed = options.seed ?? randomInt(1_000_000)
+  const steer = options.steer === true
   const results: TimedSimulation[] = []
   const timedRuns = options.runs ?? defaultTimedRuns
   const timedResults: SimulationRuns[] = []
@@ -61,10 +62,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
     const model = all.get(name)
     const closed = model && close(model, specs.program, machineOf)
     if (!model || !closed) continue
-    const refused = [
-      ...closed.refused,
-      ...(model.world.running ? [...whyNotRun(closed), ...whyNotChecked(closed)] : []),
-    ]
+    const refused = refusalsOf(closed, steer)
     if (refused.length > 0) return refuse(`${name}: ${refused.join('; ')}`)
     for (const one of closed.properties.filter(property => property.abstract))
       process.stderr.write(
@@ -88,7 +86,7 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
       if (!options.json) process.stdout.write(simulationRunsText(drills, ink()))
       continue
     }
-    const walks = { seed, runs: options.runs ?? defaultWalks, depth: options.depth ?? defaultDepth }
+    const walks = { seed, runs: options.runs ?? defaultWalks, depth: options.depth ?? defaultDepth(steer), steer }
     const result = await (leader ? spreadWalks(leader, simulated, walks, limits.enough) : walk(closed, walks, limits))
     interrupt.release()
     clearProgress()
@@ -102,6 +100,12 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
   return results.some(one => one.simulation.limit !== undefined) || timedResults.some(one => one.runs < timedRuns)
     ? 2
     : 0
+}
+
+function refusalsOf(model: ClosedModel, steer: boolean): readonly string[] {
+  if (!model.world.running) return model.refused
+  if (steer) return ['--steer cannot return to a state of `clocks running`: use `clocks timed` or `clocks untimed`']
+  return [...model.refused, ...whyNotRun(model), ...whyNotChecked(model)]
 }
 
 function runTimed(
@@ -120,8 +124,8 @@ async function walk(model: ClosedModel, walks: Walks, limits: Limits): Promise<T
   return { simulation, cpuSeconds: (used.user + used.system) / 1e6 }
 }
 
-function repeatCommand(name: string, walks: { seed: number; runs: number; depth: number }): string {
-  return `muster simulate ${name} --seed ${walks.seed} --runs ${walks.runs} --depth ${walks.depth}`
+function repeatCommand(name: string, walks: Walks): string {
+  return `muster simulate ${name} --seed ${walks.seed} --runs ${walks.runs} --depth ${walks.depth}${walks.steer ? ' --steer' : ''}`
 }
 
 function progress(name: string, runs: number, steps: number): void {

@@ -44,7 +44,7 @@ export async function asRank(launch: Launch, tasks: readonly AnyTask[], command:
 
 /** Divides each host's memory among its ranks. Ranks with different arguments, such as a seed each, run separate commands. */
 async function handshake(ranks: Ranks): Promise<{ readonly memoryShares: number[]; readonly oneCommand: boolean }> {
-  const room = Math.min(defaultMemoryLimit(), 0.8 * (process.constrainedMemory() || Number.POSITIVE_INFINITY))
+  const room = defaultMemoryLimit()
   const own = { host: hostname(), room, command: process.argv.slice(2).join('\0') }
   const all = await drive(gatherItems(ranks, [own]), () => {})
   return {

@@ -2,6 +2,7 @@ import { isLive } from '../../explore/live/liveness.ts'
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { hasKernel } from '../../explore/packed/features.ts'
+import { resumeNotes } from '../../explore/results/checkpoint.ts'
 import { single } from '../../explore/spread/ranks.ts'
 import { pagedLog } from '../../explore/spread/saved.ts'
 import type { TModel } from '../../lang/typed.ts'
@@ -37,7 +38,13 @@ export function spreadExplorer(
     search ??= await (leader ? leader.together(searchTask, sources) : localSearch(sources))
     const found = await search(...jobsOf({ model: model.name, limits }, resumed))
     if ('refused' in found) return refusal(closed, [found.refused])
-    return { ...found, closed, unmet: unmetOf(model, found.report), refused: [], notes: [] }
+    return {
+      ...found,
+      closed,
+      unmet: unmetOf(model, found.report),
+      refused: [],
+      notes: resumeNotes(resumed?.checkpoint),
+    }
   }
 }
 

@@ -53,9 +53,10 @@ export class CompiledRounds {
   /** The number of states before the current round. */
   #expanded = 0
 
-  constructor(interpreter: Interpreter, states: PackedVectors, team: Team, backend: Backend) {
+  constructor(interpreter: Interpreter, states: PackedVectors, team: Team, backend: Backend, full: Heap['full']) {
     const { tracer, actions, properties } = interpreter
     const heap = new Heap(team.backing)
+    heap.full = full
     const holdsIfEnabled = properties.map(one => one.readsStuck && one.wanted)
     const shape = { workers: team.size, actions: actions.length, holdsIfEnabled, regions: regionsOf(heap, team.size) }
     this.#interpreter = interpreter

@@ -16,7 +16,7 @@ import { isLive } from '../live/liveness.ts'
 import type { View } from '../model/closed.ts'
 import { backingFor } from '../packed/backing.ts'
 import type { EngineOptions } from '../packed/engine.ts'
-import { HeapFull } from '../packed/heap.ts'
+import { HeapFull, OutOfMemory } from '../packed/heap.ts'
 import type { Backend } from '../packed/kernels.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
 import { round, type SearchListener } from '../packed/rounds.ts'
@@ -232,7 +232,7 @@ export class FieldEngine {
       check: (index: number) => this.#check(index),
     }
     const workers = team ?? singleThreadTeam(backingFor(expand))
-    this.#compiled = new CompiledRounds(interpreter, this.#store as PackedVectors, workers, expand)
+    this.#compiled = new CompiledRounds(interpreter, this.#store as PackedVectors, workers, expand, this.#options.full)
     this.#store = this.#compiled.states
   }
 
@@ -241,7 +241,7 @@ export class FieldEngine {
     try {
       run()
     } catch (error) {
-      if (!(error instanceof HeapFull)) throw error
+      if (!(error instanceof HeapFull) || error instanceof OutOfMemory) throw error
       this.#leaveHeap()
       run()
     }

@@ -8,19 +8,21 @@ interface Demand {
   /** The number of states in which it is enabled, and the last of them. */
   states: number
   last: number
-  /** It labels an edge within the set. */
+  /** An edge within the set takes it, or restarts its timer. */
   taken: boolean
 }
 
 /** The fair actions that are enabled in a set of states, in ascending order. */
 export function demandsOf(graph: Graph, states: Int32Array): Demand[] {
-  const { first, target, label: labels } = graph
+  const { first, target, label: labels, restarts } = graph
   const byLabel: (Demand | undefined)[] = []
   const all: Demand[] = []
+  const restarted = new Set<readonly number[]>()
   Scratch.of(graph).within(states, within => {
     for (let i = 0; i < states.length; i++) {
       const state = states[i] as number
       for (let edge = first[state] as number; edge < (first[state + 1] as number); edge++) {
+        if (restarts && within[target[edge] as number] === 1) restarted.add(restarts(edge))
         const label = labels[edge] as number
         if (label < 0) continue
         let demand = byLabel[label]
@@ -35,6 +37,7 @@ export function demandsOf(graph: Graph, states: Int32Array): Demand[] {
       }
     }
   })
+  for (const label of [...restarted].flat()) if (byLabel[label]) byLabel[label].taken = true
   return all.sort((a, b) => a.label - b.label)
 }
 

@@ -6,7 +6,7 @@ import type { Formula } from './violation.ts'
 /** `instance` is present for a property with `for`. */
 export type Instance = Formula & { readonly instance?: string }
 
-/** The first state in which evaluating the instances of a property raises a runtime error. */
+/** The first state in which evaluating the left side or the instances of a property raises a runtime error. */
 interface Breached {
   readonly state: number
   readonly breach: string
@@ -18,7 +18,11 @@ export function formulasOf(property: ClosedProperty, graph: Explicit): Instance[
   const before = graph.reader(property)
   const after = property.goal ? graph.reader(property.goal) : before
   const { each, evaluate, goal = property } = property
-  if (!each) return [{ kind, condition: predicate(before, evaluate), goal: predicate(after, goal.evaluate) }]
+  if (!each) {
+    const value = before(view => propertyValueOf(() => evaluate(view)))
+    const formula = { kind, condition: (state: number) => value(state) === true, goal: predicate(after, goal.evaluate) }
+    return (property.goal && firstBreach(graph, value)) ?? [formula]
+  }
   const instances = new Map<string, Obligation>()
   const dueIn = before(view => {
     const keys = new Set<string>()
@@ -31,16 +35,22 @@ export function formulasOf(property: ClosedProperty, graph: Explicit): Instance[
     })
     return typeof breach === 'string' ? breach : keys
   })
-  for (let state = 0; state < graph.size; state++) {
-    const breach = dueIn(state)
-    if (typeof breach === 'string') return { state, breach }
-  }
+  const breached = firstBreach(graph, dueIn)
+  if (breached) return breached
   return [...instances.values()].map(({ key, instance, met }) => ({
     kind,
     instance,
     condition: (state: number) => (dueIn(state) as Set<string> | undefined)?.has(key) === true,
     goal: predicate(after, met),
   }))
+}
+
+function firstBreach({ size }: Explicit, valueIn: (state: number) => unknown): Breached | undefined {
+  for (let state = 0; state < size; state++) {
+    const breach = valueIn(state)
+    if (typeof breach === 'string') return { state, breach }
+  }
+  return undefined
 }
 
 /** Turns a condition into a predicate on states. It is false in the root, and where it raises a runtime error. */

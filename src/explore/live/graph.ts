@@ -11,6 +11,8 @@ export interface Graph {
   readonly target: Int32Array
   /** By edge, the fair action to which it belongs, or one of the two above. Several edges of one state may have the same label. */
   readonly label: Int32Array
+  /** The fair timers that an edge arms. Their time begins again, which ends the obligation to fire them just as firing does. */
+  readonly restarts?: (edge: number) => readonly number[]
   /** By fair action, whether it is strongly fair rather than weakly. */
   readonly strong: readonly boolean[]
   /** Whether a state is outside a bound, so that its successors are unknown. */

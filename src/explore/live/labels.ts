@@ -2,6 +2,7 @@ import { bodyOf } from '../../core/work.ts'
 import type { FairKind, TFairName } from '../../lang/typed.ts'
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
+import { overlap, type TimerSet } from '../state/timer-sets.ts'
 import { PairTable } from '../tables/pairs.ts'
 import { type ActionKind, actionKinds, kindOf } from '../world/actions.ts'
 import { optional, progressing } from './graph.ts'
@@ -54,6 +55,13 @@ export class FairLabels {
     return label
   }
 
+  /** The labels of the actions that fire these timers. */
+  firing(timers: TimerSet): number[] {
+    return this.actions.flatMap(({ kind, node, arg }, label) =>
+      overlap(timers, timerOf(this.#parts, kindOf[kind], node, arg)) ? [label] : [],
+    )
+  }
+
   #newLabel(kind: ActionKind, node: number, arg: number): number {
     const { fair } = this.#parts.model
     const own = classOf(this.#parts, kind, arg)
@@ -66,6 +74,14 @@ export class FairLabels {
     if (stated.length === 0) return optional
     return this.actions.push({ kind, node, arg, strong: stated.some(one => one.strength === 'strong') }) - 1
   }
+}
+
+/** The timer that an action fires, if any. */
+export function timerOf({ locals, timers }: Parts, kind: number, node: number, arg: number): TimerSet {
+  if (kind !== kindOf.timer) return undefined
+  const local = locals[node] as Locals
+  const { input, machine = 0 } = local.inputs.at(arg)
+  return timers?.of(local.node.self, machine, bodyOf(input))
 }
 
 /** The narrowest word by which a `fair` clause can name an action, and a key that is equal for all its occurrences. */

@@ -102,3 +102,48 @@ test('fairness to a timer does not reach another with its serialised name', () =
     }`)
   expect(findings).toMatchObject([{ property: 'flushes', missingFairness: ['fair weak flush'] }])
 })
+
+describe('a timer that is restarted', () => {
+  const follower = (world, fair, heard) =>
+    report(`
+    type Ring = { rep: Node, seq: int }
+    signal Regular(ring: Ring, members: set<Node>)
+    signal Multicast(payload: int)
+    signal Deliver(payload: int, from: Node)
+    signal Ask
+    machine Follower {
+      state { stands: bool = false }
+      timer election = 1s
+      on start { if self == 2 { arm election } }
+      on Regular { ignore "any ring will do" }
+      on Ask { emit Multicast(payload: 1) }
+      on Deliver { if self == 2 { ${heard} } }
+      on election { stands := true }
+    }
+    stack Followers = Follower
+    model Asked { nodes 2 of Followers  world { ${world} }  ${fair}  eventually stands: 2.stands }`)
+  const direct = 'operator Deliver(payload in { 1 }, from in { 1 }) at 2'
+  const views = order => `views Regular, Multicast, Deliver${order}  operator Ask at 1`
+
+  test.each([direct, views(''), views(', any order')])('need not fire, with %s', world => {
+    for (const fair of ['fair weak timers', 'fair strong timers']) {
+      expect(follower(world, fair, 'arm election').findings).toMatchObject([{ property: 'stands', loop: 0 }])
+      expect(follower(world, fair, 'if not armed(election) { arm election }').verdict).toBe('holds')
+    }
+  })
+
+  test('is not suggested for fairness', () => {
+    const { findings } = follower(direct, 'fair weak Deliver', 'arm election')
+    expect(findings[0].loop).toBeDefined()
+    expect(findings[0].missingFairness).toBeUndefined()
+  })
+})
+
+test('a runtime error on the left of ~> is a violation, even after the condition has held', () => {
+  const { findings } = report(`
+    signal Next
+    machine Worker { state { job: int = 0 }  on Next { when job < 2  job := job + 1 } }
+    stack Workers = Worker
+    model Works { nodes 1 of Workers  world { operator Next at 1 }  leadsTo done: [1, 0][1.job] > 0 ~> 1.job == 1 }`)
+  expect(findings).toMatchObject([{ property: 'done', length: 2, text: expect.stringContaining('no item 2') }])
+})

@@ -10,8 +10,9 @@ import type { TExpr, TFn, TModel, TOperator, TProgram, TProperty, TScheduled, TW
 import { renumbered } from '../tables/packing.ts'
 import { antecedentsOf } from './antecedents.ts'
 import type { ClosedAct, ClosedModel, ClosedProperty, FieldRead, Reads, View } from './closed.ts'
+import { fingerprintOf } from './fingerprint.ts'
 import { instancesOf } from './instances.ts'
-import { obligationsOf } from './obligations.ts'
+import { obligationsOf, witnessOf } from './obligations.ts'
 
 /** The limit on initial states. They are all successors of one root, so one expansion stores them all. */
 const mostCombinations = 10_000_000
@@ -91,6 +92,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
   }
   return {
     name: model.name,
+    fingerprint: () => fingerprintOf(model, program),
     program,
     nodes,
     monitors,
@@ -109,6 +111,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
     properties: [
       ...model.properties.map(one => ({
         ...property(one),
+        witness: witnessOf(one, view => environment(program, ids, view)),
         ...(one.mapped && {
           mapping: {
             texts: one.mapped,

@@ -8,6 +8,7 @@ import type { Antecedent } from './antecedents.ts'
 /** A closed system, ready to be explored: the linked and configured machines, their environment (`world`) and the properties. */
 export interface ClosedModel {
   readonly name: string
+  readonly fingerprint: () => string
   /** The program that contains the model. */
   readonly program: TProgram
   /** In the order of their ids. */
@@ -71,6 +72,8 @@ export interface ClosedProperty {
   readonly evaluate: (view: View) => boolean
   /** The condition split into one instance for each choice of its quantified nodes. */
   readonly instances?: Instances
+  /** For an invariant that begins with `forall` or `no`: the values for which it is false in a state, such as `n = 3`. */
+  readonly witness?: (view: View) => string | undefined
   /** Set on the antecedents of a model. */
   readonly antecedent?: Antecedent
   /** The right-hand side of a `leadsTo`. */

@@ -1,5 +1,6 @@
 import { key, SortedMap, type Value } from '../../core/value.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
+import { partsOf } from '../../lang/interpret/walk.ts'
 import type { TExpr, TProperty, TRange } from '../../lang/typed.ts'
 import type { Obligation, View } from './closed.ts'
 import { show } from './difference.ts'
@@ -28,6 +29,42 @@ export function obligationsOf(
         met: later => !later.settled || holds(goal ?? condition, later, choice),
       }))
   }
+}
+
+/** Finds the first values of the quantified variables for which a condition is false. It follows `and` and the right of `implies`. */
+export function witnessOf(
+  { condition, file }: TProperty,
+  environment: (view: View) => Environment,
+): (view: View) => string | undefined {
+  return view => {
+    const value = (expr: TExpr, choice: Choice) =>
+      evaluate(expr, Object.create(environment(view), { locals: { value: choice } }), file)
+    function* choices([range, ...rest]: readonly TRange[], outer: Choice): Generator<Choice> {
+      if (!range) yield outer
+      else for (const one of extended(outer, range, value(range.source, outer))) yield* choices(rest, one)
+    }
+    const refuting = (expr: TExpr, outer: Choice): string[] => {
+      if (expr.kind === 'binary' && (expr.op === 'and' || expr.op === 'implies') && !mayBind(expr.left))
+        return refuting(value(expr.left, outer) === true ? expr.right : expr.left, outer)
+      if (expr.kind !== 'quantified' || expr.quantifier === 'exists') return []
+      const isNo = expr.quantifier === 'no'
+      for (const choice of choices(expr.ranges, outer)) {
+        if (value(expr.body, choice) !== isNo) continue
+        const named = expr.ranges.flatMap(range => range.slots).filter(one => one.name !== '_')
+        return [
+          ...named.map(({ name, slot }) => `${name} = ${show(choice[slot])}`),
+          ...(isNo ? [] : refuting(expr.body, choice)),
+        ]
+      }
+      return []
+    }
+    return refuting(condition, {}).join(', ') || undefined
+  }
+}
+
+/** The names that `is` binds are unknown when the operands are evaluated apart. */
+function mayBind(expr: TExpr): boolean {
+  return expr.kind === 'is' || partsOf(expr).some(mayBind)
 }
 
 function extended(choice: Choice, { slots }: TRange, source: Value): Choice[] {

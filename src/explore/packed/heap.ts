@@ -4,7 +4,7 @@ export interface Backing {
   readonly lead: number
   /** Returns the current array, which `grow` may replace. */
   readonly words: () => Int32Array
-  /** Grows to at least this many words. Returns false if that is impossible. */
+  /** Grows to at least this many words. Returns false if it cannot address them, and may throw `OutOfMemory`. */
   readonly grow: (words: number) => boolean
 }
 
@@ -98,6 +98,8 @@ export class Heap {
   #logWords = 0
   /** The number of words per state in the log. Only the occupied part of the log is moved. */
   stride = 0
+  /** `Limits.full`. It is asked before the heap grows by much at once. */
+  full: ((more: number) => boolean) | undefined
 
   constructor(backing: Backing, small = 1 << 18) {
     this.backing = backing
@@ -227,16 +229,21 @@ export class Heap {
   }
 
   #ensure(words: number): void {
+    const more = 4 * words - this.bytes
+    if (more >= 2 ** 20 && this.full?.(more)) throw new OutOfMemory()
     if (words > this.words.length && !this.backing.grow(words)) throw new HeapFull()
   }
 }
 
-/** Thrown when the backing cannot grow any further. */
+/** Thrown when the addresses of the backing are used up. */
 export class HeapFull extends Error {
   constructor() {
     super('the search is out of memory')
   }
 }
+
+/** Thrown when a limit or the operating system refuses more memory, so that no other engine could continue either. */
+export class OutOfMemory extends HeapFull {}
 
 /** Counts the buffered successors of each owner. */
 export function sharesOf(words: Int32Array, workers: number): number[] {

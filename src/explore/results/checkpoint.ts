@@ -3,7 +3,7 @@ import type { EngineState } from '../packed/engine.ts'
 import type { Local, LocalInput } from '../state/locals.ts'
 import type { Space } from '../world/space.ts'
 import type { Coverage, SiteCounts } from './coverage.ts'
-import { restore, type Saved, save } from './saved-values.ts'
+import { Deferred, restore, type Saved, save } from './saved-values.ts'
 
 /** The data that a breadth-first search needs to resume as if it had never stopped. */
 export interface Checkpoint {
@@ -12,6 +12,8 @@ export interface Checkpoint {
   readonly model: string
   /** Identifies the model and its machines (`hashOf`). */
   readonly hash: string
+  /** Identifies all that the model uses. It is absent up to release 0.5.0. */
+  readonly fingerprint?: string
   readonly parts: Saved
   readonly coverage: Saved
   readonly engine: Omit<EngineState, 'log'>
@@ -30,7 +32,7 @@ export interface SearchState {
   readonly found: readonly object[]
 }
 
-/** A fingerprint of a model: its nodes' machines and configurations, its world and its properties. */
+/** The parts of a model that every release compares. They also say which release has its machines. */
 export function hashOf(model: ClosedModel): string {
   const { nodes, monitors, world, operators, properties, bounds, begins } = model
   const { transport, lossy, duplicating, faults, timersEarly } = world
@@ -64,6 +66,38 @@ function initialOf({ initial }: ClosedModel): unknown {
   return [choices, initial?.conditions.map(one => one.text)]
 }
 
+export function checkpointOf(
+  space: Space,
+  coverage: Coverage,
+  engine: Checkpoint['engine'],
+  search: SearchState,
+): Checkpoint {
+  const { model } = space
+  return {
+    muster: 'checkpoint',
+    version: 1,
+    model: model.name,
+    hash: hashOf(model),
+    fingerprint: model.fingerprint(),
+    parts: saveParts(space),
+    coverage: save(coverage.counts),
+    engine,
+    search,
+  }
+}
+
+export function belongsTo({ hash, fingerprint }: Checkpoint, model: ClosedModel): boolean {
+  return hash === hashOf(model) && (fingerprint === undefined || fingerprint === model.fingerprint())
+}
+
+/** What the report of a resumed search says about its checkpoint. */
+export function resumeNotes(checkpoint: Checkpoint | undefined): string[] {
+  if (!checkpoint || checkpoint.fingerprint !== undefined) return []
+  return [
+    "the checkpoint is from an earlier release, so the operators' budgets, the bounds, and the functions and constants in properties could not be compared; if you have changed one, search again",
+  ]
+}
+
 /** The machines of the nodes, as `hashOf` lists them. */
 export function machinesIn({ hash }: Checkpoint): { readonly name: string; readonly hash: string }[] {
   const [nodes] = JSON.parse(hash) as [[unknown, string[]][]]
@@ -72,12 +106,12 @@ export function machinesIn({ hash }: Checkpoint): { readonly name: string; reado
 }
 
 /** Serialises the interned values of a space in the order of their ids. */
-export function saveParts({ parts, fired }: Space): Saved {
+function saveParts({ parts, fired }: Space): Saved {
   const { locals, inboxes, world, monitors } = parts
   const all = <T>(from: { readonly size: number; readonly at: (id: number) => T }) =>
-    [...Array(from.size).keys()].map(id => from.at(id))
+    [...Array(from.size).keys()].map(id => new Deferred(from.at(id)))
   return save([
-    ...[[...fired], all(world), all(monitors), inboxes.map(one => one.all)],
+    ...[[...fired], all(world), all(monitors), inboxes.map(one => one.all.map(letters => new Deferred(letters)))],
     locals.map(one => ({ inputs: all(one.inputs), states: all(one.states), taken: one.taken, acted: one.acts })),
   ])
 }
@@ -112,9 +146,6 @@ export function restoreParts(space: Space, saved: Saved): void {
     throw new Error('the checkpoint covers only one delivery order of the first ring: start the search again')
 }
 
-export function saveCoverage(coverage: Coverage): Saved {
-  return save(coverage.counts)
-}
 export function restoreCoverage(coverage: Coverage, saved: Saved): void {
   coverage.adopt(restore(saved) as Record<string, SiteCounts>)
 }

@@ -39,6 +39,8 @@ export interface Finding {
   readonly loop?: number
   /** For a property with `for`: the instance that fails, such as `c = 2`. */
   readonly instance?: string
+  /** For a quantified invariant: the values for which it is false, such as `n = 3, op = 1`. */
+  readonly witness?: string
   /** For liveness: `fair` clauses, each of which rules this run out. */
   readonly missingFairness?: readonly string[]
   /** For `refines`: the abstract model's expressions around the step that it cannot take. An initial state has no `before`. */
@@ -102,7 +104,7 @@ export type Conclusion = Pick<Report, 'verdict' | 'findings' | 'vacuous'> &
 /** A search that is saved to be resumed later. */
 export interface SavedSearch {
   readonly checkpoint: Checkpoint
-  /** The packed words of all visited states. */
+  /** The packed words of all visited states. They may be a view of the search's memory, and change when it continues. */
   readonly log: Int32Array
 }
 

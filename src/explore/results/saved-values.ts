@@ -13,10 +13,25 @@ export type Saved =
   | { readonly map: readonly (readonly [Saved, Saved])[] }
   | { readonly array: readonly Saved[] }
   | { readonly missing: true }
+  | Deferred
+
+/** An immutable value that is converted only when it is written. States share most of their parts, and their JSON does not. */
+export class Deferred {
+  readonly value: unknown
+
+  constructor(value: unknown) {
+    this.value = value
+  }
+
+  toJSON(): Saved {
+    return save(this.value)
+  }
+}
 
 export function save(value: unknown): Saved {
   if (value === undefined) return { missing: true }
   if (value === null || typeof value !== 'object') return value as Saved
+  if (value instanceof Deferred) return value
   if (value instanceof List) return { list: value.items.map(save) }
   if (value instanceof SortedSet) return { set: value.items.map(save) }
   if (value instanceof SortedMap) return { map: value.keys.map((one, i) => [save(one), save(value.values[i])]) }
@@ -27,6 +42,7 @@ export function save(value: unknown): Saved {
 
 export function restore(saved: Saved): unknown {
   if (saved === null || typeof saved !== 'object') return saved
+  if (saved instanceof Deferred) return restore(saved.toJSON())
   if ('missing' in saved) return undefined
   if ('list' in saved) return new List(saved.list.map(restore))
   if ('set' in saved) return setOf(saved.set.map(restore))

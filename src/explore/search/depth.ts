@@ -17,6 +17,7 @@ import {
 } from '../results/report.ts'
 import { withoutRoot } from '../results/rootless.ts'
 import { withoutViolation } from '../results/vacuity.ts'
+import { withWitness } from '../results/witness.ts'
 import { Store } from '../tables/store.ts'
 import { visit } from '../walk/enabled-actions.ts'
 import { SafetyChecker, type Violation } from '../walk/safety-checker.ts'
@@ -159,7 +160,7 @@ class DepthSearch {
   #violated(index: number, violation: Violation, last?: LastAction): Conclusion {
     return {
       verdict: 'violated',
-      findings: [withLeadIn(this.#space, this.#finding(index, violation, last))],
+      findings: [withLeadIn(this.#space, withWitness(this.#space, this.#finding(index, violation, last)))],
       vacuous: [],
     }
   }

@@ -13,18 +13,10 @@ import { explicit } from '../live/explicit.ts'
 import { isLive, liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import type { EngineState } from '../packed/engine.ts'
-import { HeapFull } from '../packed/heap.ts'
+import { HeapFull, OutOfMemory } from '../packed/heap.ts'
 import type { SearchListener } from '../packed/rounds.ts'
 import { refined } from '../refine/refinement.ts'
-import {
-  type Checkpoint,
-  hashOf,
-  restoreCoverage,
-  restoreParts,
-  type SearchState,
-  saveCoverage,
-  saveParts,
-} from '../results/checkpoint.ts'
+import { type Checkpoint, checkpointOf, restoreCoverage, restoreParts } from '../results/checkpoint.ts'
 import { Coverage, neverTaken } from '../results/coverage.ts'
 import { growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
@@ -42,6 +34,7 @@ import {
 } from '../results/report.ts'
 import { withoutRoot } from '../results/rootless.ts'
 import { withoutViolation } from '../results/vacuity.ts'
+import { withWitness } from '../results/witness.ts'
 import type { Outcome } from '../state/locals.ts'
 import { Space } from '../world/space.ts'
 import { checkedProperties, type Role } from './checked-properties.ts'
@@ -89,7 +82,7 @@ export function* exploring(
   wanted: readonly string[],
   options: SearchOptions,
 ): Generator<Progress, Report> {
-  return yield* new Search(model, limits, wanted, options).run()
+  return yield* new Search(model, limits, wanted, { ...options, full: limits.full }).run()
 }
 
 /** A breadth-first search, level by level. `SpreadSearch` overrides `engine`, `run`, `begin` and `advance`. */
@@ -256,7 +249,7 @@ export class Search {
 
   /** Expands a batch of states. If the kernels' memory is full, another engine takes over and repeats the batch. */
   protected expand(): void {
-    const [engine, bounded] = [this.#local, this.bounded]
+    const [engine, bounded, parent] = [this.#local, this.bounded, this.parent]
     const { count, generated } = engine
     try {
       this.parent = engine.expand(this.parent, this.to)
@@ -267,10 +260,18 @@ export class Search {
         engine.check(count, engine.count)
         engine.generated = generated
       }
-      const wider = error instanceof HeapFull && fallbackEngine(this.#context, engine, count, generated)
-      if (!wider) throw error
-      this.#engine = wider
+      if (!(error instanceof HeapFull)) throw error
+      this.parent = parent
       this.bounded = bounded
+      engine.generated = generated
+      // The other engine has a word for each part of a state, and keeps a copy of them all.
+      const fits = !(error instanceof OutOfMemory || this.limits.full?.(8 * count * this.space.parts.width))
+      const wider = fits && fallbackEngine(this.#context, engine, count, generated)
+      if (!wider) {
+        engine.truncate?.(count)
+        throw error
+      }
+      this.#engine = wider
       this.expand()
     }
   }
@@ -305,9 +306,8 @@ export class Search {
     const depth = over && to > from ? this.depth + 1 : this.depth
     const { bounded, parent, space } = this
     const [unseen, found] = [[...this.#unseen], [...this.found.values()]]
-    const search: SearchState = { depth, bounded, from, parent, to, unseen, closed: engine.closed, found }
-    const header = { muster: 'checkpoint', version: 1, model: space.model.name, hash: hashOf(space.model) } as const
-    return { ...header, parts: saveParts(space), coverage: saveCoverage(this.#coverage), engine, search }
+    const search = { depth, bounded, from, parent, to, unseen, closed: engine.closed, found }
+    return checkpointOf(space, this.#coverage, engine, search)
   }
 
   /** Restores everything but the visited states. */
@@ -367,7 +367,7 @@ export class Search {
     this.space.parts.pulse = () => {}
     return [...this.found.values()].map(({ property, text, index, last }) => {
       const { path, steps } = pathTo(this.space, this.engine, index, last)
-      return withLeadIn(this.space, { property, text, length: path.length, path, steps })
+      return withLeadIn(this.space, withWitness(this.space, { property, text, length: path.length, path, steps }))
     })
   }
 

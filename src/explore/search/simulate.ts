@@ -4,6 +4,9 @@ import { Coverage, type OneSided } from '../results/coverage.ts'
 import { replay } from '../results/path.ts'
 import type { Finding, Limits } from '../results/report.ts'
 import { withoutChoice } from '../results/rootless.ts'
+import { withWitness } from '../results/witness.ts'
+import { Series } from '../steer/series.ts'
+import { shorten } from '../steer/shorten.ts'
 import { type ActionKey, visit } from '../walk/enabled-actions.ts'
 import { SafetyChecker, type Violation } from '../walk/safety-checker.ts'
 import { play, type Run, shrink } from '../walk/shrink.ts'
@@ -18,6 +21,10 @@ export interface Walks {
   readonly depth: number
   /** The number of the first walk, if other workers run the earlier ones. `runs` includes those. */
   readonly first?: number
+  /** Walks begin at the rare states of earlier ones. `first` must then be a multiple of `seriesLength`. */
+  readonly steer?: boolean
+  /** The caller needs only the name of a violated property, so a counterexample is not shrunk. */
+  readonly unshrunk?: boolean
 }
 
 /** The result of random walks. They can find violations but cannot prove their absence. */
@@ -32,6 +39,8 @@ export interface Simulation {
     readonly length: number
     readonly finding: Finding
     readonly shortest: boolean
+    /** Shrinking has reached its limit. */
+    readonly partly?: true
   }
   /** The `sometimes` properties that held in no state. */
   readonly unseen: readonly string[]
@@ -63,9 +72,17 @@ const mostSpaceBytes = 256 * 2 ** 20
 /** For a counterexample up to this length, a breadth-first search tries to find a shortest one. */
 const searchable = 14
 const statesToSearch = 100_000
+/** Steered walks forget their states after this many, so that MPI ranks can share the work. */
+export const seriesLength = 5000
+
+/** A steered walk continues an earlier run, so a long run costs it little. */
+export function defaultDepth(steer: boolean): number {
+  return steer ? 2000 : 500
+}
 
 /** Runs random walks, deterministic for a seed, until a property fails, and then shrinks the counterexample. */
 export function* simulating(model: ClosedModel, walks: Walks, limits: Limits): Generator<Walked, Simulation> {
+  if (walks.steer) return yield* steering(model, walks, limits)
   const coverage = new Coverage(model)
   const chances = random(walks.seed)
   let space = new Space(model, coverage.sites)
@@ -92,12 +109,55 @@ export function* simulating(model: ClosedModel, walks: Walks, limits: Limits): G
       space,
       checker,
       { keys: walked.keys, path: walked.path, steps: [], violation },
-      () => !limits.enough(),
+      () => !walks.unshrunk && !limits.enough(),
     )
-    const found = { run, length: walked.keys.length, ...shortened(model, space, checker, small) }
+    const found = {
+      run,
+      length: walked.keys.length,
+      ...shortened(walks, space, play(space, checker, small.keys, violation) ?? small),
+    }
     return { ...header, runs: run + 1, steps, found, ...rest }
   }
   return { ...header, runs: walks.runs, steps, unseen: checker.unseen, oneSided: coverage.oneSided() }
+}
+
+function* steering(model: ClosedModel, walks: Walks, limits: Limits): Generator<Walked, Simulation> {
+  const coverage = new Coverage(model)
+  const { seed, first = 0, depth } = walks
+  const seriesFrom = (run: number): Series => new Series(model, coverage.sites, random(seed).fork(run), depth)
+  let series = seriesFrom(first)
+  let earlierSteps = 0
+  const totals = (runs: number): Simulation => ({
+    model: model.name,
+    seed,
+    runs,
+    steps: earlierSteps + series.steps,
+    unseen: series.stepper.checker.unseen,
+    oneSided: coverage.oneSided(),
+  })
+  for (let run = first; run < walks.runs; run++) {
+    const { bytes } = series.stepper.space.parts
+    yield { runs: run, steps: earlierSteps + series.steps, bytes }
+    const limit = limits.enough() || (bytes >= limits.bytes && 'memory')
+    if (limit) return { ...totals(run), limit }
+    if (run > first && (run % seriesLength === 0 || bytes > 2 * mostSpaceBytes)) {
+      const { checker } = series.stepper
+      earlierSteps += series.steps
+      series = seriesFrom(run)
+      series.stepper.checker.adopt(checker)
+    }
+    series.walk()
+    const { failed, stepper } = series
+    if (!failed) continue
+    const result = totals(run + 1)
+    const { end, minimal } = shorten(stepper, failed, () => walks.unshrunk || limits.enough())
+    const small = shortened(walks, stepper.space, {
+      path: stepper.pathTo(end),
+      violation: stepper.violation(end) as Violation,
+    })
+    return { ...result, found: { run, length: failed.depth, ...small, ...(!minimal && { partly: true }) } }
+  }
+  return totals(walks.runs)
 }
 
 /** Runs one walk, which ends at the first violation. */
@@ -138,36 +198,38 @@ function walk(
 
 /** Turns a shrunk run into a finding. If the run is short, a breadth-first search tries to find a shorter one. */
 function shortened(
-  model: ClosedModel,
+  { steer, unshrunk }: Walks,
   space: Space,
-  checker: SafetyChecker,
-  run: Run,
+  run: Pick<Run, 'path' | 'violation'>,
 ): { finding: Finding; shortest: boolean } {
   const { violation } = run
-  if (run.path.length <= searchable) {
+  if (run.path.length <= searchable && !unshrunk) {
     const limits = {
-      states: statesToSearch,
+      // Models for steered walks have many costly actions.
+      states: steer ? statesToSearch / 20 : statesToSearch,
       depth: run.path.length,
       bytes: Number.POSITIVE_INFINITY,
       enough: () => false as const,
     }
-    const report = explore(model, limits, () => {}, [violation.property], defaultSearchOptions)
+    const report = explore(space.model, limits, () => {}, [violation.property], defaultSearchOptions)
     const found = report.findings.find(one => one.property === violation.property)
     if (found) return { finding: found, shortest: true }
     // The search reached this depth without a violation, so the run is a shortest one.
     if (report.limit?.startsWith('depth')) return { finding: findingOf(space, run), shortest: true }
   }
-  const again = play(space, checker, run.keys, violation) ?? run
-  return { finding: findingOf(space, again), shortest: false }
+  return { finding: findingOf(space, run), shortest: false }
 }
 
-function findingOf(space: Space, { violation, path }: Run): Finding {
+function findingOf(space: Space, { violation, path }: Pick<Run, 'path' | 'violation'>): Finding {
   const { steps } = replay(space, path)
-  return withoutChoice(space, {
-    property: violation.property,
-    text: violation.text,
-    length: path.length,
-    path,
-    steps,
-  })
+  return withoutChoice(
+    space,
+    withWitness(space, {
+      property: violation.property,
+      text: violation.text,
+      length: path.length,
+      path,
+      steps,
+    }),
+  )
 }

@@ -79,7 +79,8 @@ export class SpreadSearch extends Search {
     const limit = yield* this.#waiting(this.#agree(this.limit(), this.#options.keeper?.due() === true))
     if (limit !== undefined) throw new LimitReached(limit)
     const { engine } = this
-    if (engine.save && engine.warmUp?.()) yield* this.#waiting(this.#takeOver(engine.save()))
+    const saved = engine.warmUp?.() && engine.save?.()
+    if (saved) yield* this.#waiting(this.#takeOver({ ...saved, log: saved.log.slice() }))
     if (this.#distributed) yield* this.#waiting(this.#batch(this.#distributed))
     else this.expand()
     yield this.progress(this.parent)

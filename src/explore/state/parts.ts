@@ -15,6 +15,7 @@ import { Locals } from './locals.ts'
 import { Monitors } from './monitors.ts'
 import type { Sites } from './sites.ts'
 import { World } from './surroundings.ts'
+import { TimerSets } from './timer-sets.ts'
 import { RingOrders } from './views/ring-orders.ts'
 import { ViewInputs } from './views/view-inputs.ts'
 import { ViewRounds } from './views/view-rounds.ts'
@@ -44,6 +45,8 @@ export class Parts {
   readonly start: readonly number[]
   /** Timed clocks only. */
   readonly clock: Clock | undefined
+  /** Set in a model with liveness. */
+  readonly timers: TimerSets | undefined
   /** By action of the schedule, its input id at its node, or -1 if it is not an input. */
   readonly scheduled: readonly number[]
   readonly operated: readonly (readonly number[])[]
@@ -60,10 +63,19 @@ export class Parts {
     this.n = model.nodes.length
     const { transport, clocks, gone } = model.world
     this.clock = clocks && new Clock(clocks)
+    this.timers = model.properties.some(one => /eventually|leadsTo/.test(one.temporal)) ? new TimerSets() : undefined
     this.locals = model.nodes.map(node => {
       const watch = (machine: number, site: number, held?: boolean, value?: unknown) =>
         sites(node.stack.machines[machine]?.name ?? '', site, held, value)
-      return new Locals(node, watch, (to, message) => this.#post(to, message), this.#memo, this.clock, gone?.name)
+      return new Locals(
+        node,
+        watch,
+        (to, message) => this.#post(to, message),
+        this.#memo,
+        this.clock,
+        gone?.name,
+        this.timers,
+      )
     })
     const links = transport !== 'views' && transport !== 'none'
     this.inboxes = links ? this.locals.map(local => new Inboxes(transport as Transport, local, model.delay)) : []

@@ -36,3 +36,6 @@ export const faultKinds: ReadonlySet<number> = new Set(
 
 /** Called for each enabled action with its kind, its node (an index), its argument (an input id, an operator, …) and its outcome. */
 export type Visit = (kind: number, node: number, arg: number, outcome: Outcome | undefined) => void
+
+/** Asked before a costly action is computed. A duplicating delivery is asked for as `deliver`, and all ticks as one. */
+export type Wanted = (kind: number, node: number, arg: number) => boolean

@@ -1,6 +1,7 @@
 import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
+import { union } from '../state/timer-sets.ts'
 import { Trie } from '../tables/pairs.ts'
 import { Rings } from './rings.ts'
 import type { Successor } from './successor.ts'
@@ -102,6 +103,7 @@ export class Components {
   ): string | undefined {
     if (!done) return undefined
     for (let i = 0; i < members.length; i++) this.#successor.set(members[i] as number, done.next[i] as number)
+    this.#successor.arms = union(this.#successor.arms, done.arms)
     const { heard } = done
     for (let i = 0; i < heard.length; i++) this.#successor.heard(heard[i] as number)
     return done.breach

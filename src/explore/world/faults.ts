@@ -90,6 +90,7 @@ export class Faults {
       const paused = world.isPaused(now, node)
       const up = (locals[node] as Locals).states.at(state[node] as number).up
       if (!paused && (!up || spent < 0)) continue
+      if (this.#successor.skips(paused ? kindOf.resume : kindOf.pause, node, 0)) continue
       this.#successor.reset()
       this.#successor.surroundings = world.pause(paused ? now : spent, node, !paused)
       this.#report(paused ? kindOf.resume : kindOf.pause, node, 0)
@@ -121,6 +122,7 @@ export class Faults {
 
   /** A crash between steps. It is reported as the action `reportedKind` with `arg`. */
   crash(state: Int32Array, node: number, surroundings: number, reportedKind: number = kindOf.crash, arg = 0): void {
+    if (this.#successor.skips(reportedKind, node, arg)) return
     this.#successor.reset()
     this.#successor.surroundings = surroundings
     this.#successor.down(node, (this.#parts.locals[node] as Locals).crashed(state[node] as number))
@@ -136,6 +138,7 @@ export class Faults {
     reportedKind: number = kind,
     arg = 0,
   ): void {
+    if (this.#successor.skips(reportedKind, node, arg)) return
     const local = this.#parts.locals[node] as Locals
     const now = state[node] as number
     const outcome = local.take(kind === kindOf.reboot ? local.crashed(now) : now, this.#parts.start[node] as number)
@@ -165,6 +168,7 @@ export class Faults {
 
   /** Changes the connectivity or the paused nodes from the surroundings `before` to `after`. */
   connect(kind: number, arg: number, before: number, after: number): void {
+    if (this.#successor.skips(kind, 0, arg)) return
     this.#successor.reset()
     this.#successor.surroundings = after
     this.#successor.reconnected(before)
@@ -182,7 +186,7 @@ export class Faults {
     for (let link = 0; link < n * n; link++) {
       if (Math.floor(link / n) === link % n) continue
       const is = cuts.includes(link)
-      if (!is && spent < 0) continue
+      if ((!is && spent < 0) || this.#successor.skips(is ? kindOf.mend : kindOf.cut, 0, link)) continue
       this.#successor.reset()
       this.#successor.surroundings = is ? world.mend(now, link) : world.cut(spent, link)
       this.#successor.reconnected(now)

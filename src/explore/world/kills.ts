@@ -39,7 +39,7 @@ export class Kills {
     const { world, locals, monitors, inboxAt } = this.#parts
     const { emitted } = outcome
     const spent = emitted.length === 0 ? -1 : world.spend(surroundings, budgetIndex.crashes)
-    if (spent < 0) return
+    if (spent < 0 || this.#successor.skips(kindOf.crashWithin, node, input)) return
     const endings = this.#endings(node, { passed: [outcome.next], surroundings: spent, given: [] })
     for (let received = 0; received < (monitors.some ? emitted.length : 1); received++)
       for (const { passed, surroundings, given } of endings) {
@@ -105,6 +105,7 @@ export class Kills {
   }
 
   #drop(node: number, inbox: Inboxes, letters: readonly number[], index: number): void {
+    if (this.#successor.skips(kindOf.drop, node, inbox.input(letters[index] as number))) return
     this.#successor.reset()
     this.#successor.set(this.#parts.inboxAt + node, inbox.adopt(letters.toSpliced(index, 1)))
     this.#report(kindOf.drop, node, inbox.input(letters[index] as number))

@@ -2,6 +2,7 @@ import { key } from '../../core/value.ts'
 import { emptyOutcome, type Outcome } from '../state/locals.ts'
 import { budgetIndex, type Parts } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
+import { type TimerSet, union } from '../state/timer-sets.ts'
 import { interruptedText, openText, orderText } from '../state/views/order-text.ts'
 import type { Emission, Ring, RingOrders, RingResult } from '../state/views/ring-orders.ts'
 import { Trie } from '../tables/pairs.ts'
@@ -16,6 +17,7 @@ interface Branch {
   readonly open: readonly OpenRing[]
   readonly surroundings: number
   readonly why: readonly string[]
+  readonly arms?: TimerSet
   readonly breach?: string
 }
 
@@ -69,11 +71,11 @@ export class Rings {
   }
 
   /** Applies a member's step. Its multicasts are delivered at once, or queued if its ring is open. */
-  speak(node: number, { next, signals, emitted }: Outcome, members: readonly number[], then: Then): void {
+  speak(node: number, { next, signals, emitted, arms }: Outcome, members: readonly number[], then: Then): void {
     const now = this.#start()
     const payloads = this.#orders.said(signals)
     const left = emitted.length > 0 ? [{ node, signals: emitted }] : []
-    const branch: Branch = { ...now, left, locals: new Map([[node, next]]) }
+    const branch: Branch = { ...now, left, arms, locals: new Map([[node, next]]) }
     const at = now.open.findIndex(ring => ring.members.includes(node))
     const ring = now.open[at]
     if (ring) {
@@ -151,7 +153,7 @@ export class Rings {
     const known = this.#formed.get(id)
     if (known) return known
     const { breach: _, ...rest } = branch
-    const alone = { ...rest, left: [], open: [], why: [], pending: new Map() }
+    const alone = { ...rest, arms: undefined, left: [], open: [], why: [], pending: new Map() }
     const made = this.#completed({ ...alone, locals: kept(branch.locals, members) }, members)
     this.#formed.set(id, made)
     return made
@@ -192,16 +194,17 @@ export class Rings {
     const pending = new Map(branch.pending)
     const left = [...branch.left]
     const mute = new Map<number, boolean>()
-    let breach = branch.breach
+    let { breach, arms } = branch
     for (const node of there) {
       const made = this.#orders.install(node, locals.get(node) ?? (this.#successor.next[node] as number), members)
       locals.set(node, made.next)
       mute.set(node, made.mute)
       pending.set(node, [...(pending.get(node) ?? []), ...made.said])
       if (made.heard) left.push(made.heard)
+      arms = union(arms, made.arms)
       breach ??= made.breach
     }
-    const made = { ...branch, locals, left, ...(breach !== undefined && { breach }) }
+    const made = { ...branch, locals, left, arms, ...(breach !== undefined && { breach }) }
     const ring = this.#ringOf(made, {
       members: there,
       pending: there.map(one => pending.get(one) ?? []),
@@ -229,7 +232,7 @@ export class Rings {
   }
 
   /** Writes a branch into the successor, calls `then`, and undoes the changes. */
-  #report({ locals, left, open, surroundings, why, breach }: Branch, then: Then): void {
+  #report({ locals, left, open, surroundings, why, arms, breach }: Branch, then: Then): void {
     const { monitorAt, world } = this.#parts
     const successor = this.#successor
     const [monitors, before] = [successor.next[monitorAt] as number, successor.surroundings]
@@ -237,6 +240,8 @@ export class Rings {
     for (const [node, local] of locals) if (successor.isUp(node)) successor.set(node, local)
     for (const { node, signals } of left) successor.hear(node, signals)
     successor.surroundings = world.opened(surroundings, open)
+    const armed = successor.arms
+    successor.arms = union(armed, arms)
     const text = why.join('; ')
     then(
       breach === undefined && text === ''
@@ -246,6 +251,7 @@ export class Rings {
     for (const [node, local] of was) successor.set(node, local)
     successor.set(monitorAt, monitors)
     successor.surroundings = before
+    successor.arms = armed
   }
 
   #id(node: number): number {
@@ -253,19 +259,26 @@ export class Rings {
   }
 }
 
-function after(branch: Branch, { members, locals, left, breach }: RingResult): Branch {
+function after(branch: Branch, { members, locals, left, arms, breach }: RingResult): Branch {
   const all = new Map(branch.locals)
   for (const [i, node] of members.entries()) all.set(node, locals[i] as number)
-  return { ...branch, locals: all, left: [...branch.left, ...left], ...(breach !== undefined && { breach }) }
+  return {
+    ...branch,
+    locals: all,
+    arms: union(branch.arms, arms),
+    left: [...branch.left, ...left],
+    ...(breach !== undefined && { breach }),
+  }
 }
 
 /** Extends a branch with a result that was computed for some members in isolation. */
-function joined(branch: Branch, { locals, left, why, breach }: Branch): Branch {
+function joined(branch: Branch, { locals, left, why, arms, breach }: Branch): Branch {
   return {
     ...branch,
     locals: branch.locals.size === 0 ? locals : new Map([...branch.locals, ...locals]),
     left: [...branch.left, ...left],
     why: [...branch.why, ...why],
+    arms: union(branch.arms, arms),
     ...(breach !== undefined && { breach: branch.breach ?? breach }),
   }
 }
@@ -295,7 +308,8 @@ function unique(branches: readonly Branch[]): readonly Branch[] {
     const heard = left.map(({ node, signals }) => `${node} ${signals.map(key)}`)
     const rings = open.map(one => `${one.members} ${one.there} ${one.mute} ${one.pending.map(all => all.map(key))}`)
     const name = [[...locals].join(), said.join(), heard.join(), rings.join(';'), surroundings, breach].join('|')
-    if (!found.has(name)) found.set(name, branch)
+    const first = found.get(name)
+    found.set(name, first ? { ...first, arms: union(first.arms, branch.arms) } : branch)
   }
   return [...found.values()]
 }

@@ -10,7 +10,8 @@ import type { Inboxes } from '../state/inbox.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import { budgetIndex, Parts } from '../state/parts.ts'
 import type { Sites } from '../state/sites.ts'
-import { actionKinds, faultKinds, kindOf, type Visit } from './actions.ts'
+import type { TimerSet } from '../state/timer-sets.ts'
+import { actionKinds, faultKinds, kindOf, type Visit, type Wanted } from './actions.ts'
 import { Components } from './components.ts'
 import { runFaultFree } from './fault-free.ts'
 import { Faults } from './faults.ts'
@@ -89,6 +90,9 @@ export class Space {
   get next(): Int32Array {
     return this.#successor.next
   }
+  get arms(): TimerSet {
+    return this.#successor.arms
+  }
   get hash(): number {
     return this.#successor.hash
   }
@@ -159,8 +163,9 @@ export class Space {
     return breach
   }
 
-  /** Visits every enabled action of a state, in the fixed order. */
-  expand(state: Int32Array, visit: Visit): void {
+  /** Visits every enabled action of a state, in the fixed order. With `wanted`, it may skip the others. */
+  expand(state: Int32Array, visit: Visit, wanted?: Wanted): void {
+    this.#successor.wanted = wanted
     this.#from = state
     this.#visit = visit
     this.parts.monitors.take()
@@ -247,6 +252,7 @@ export class Space {
   }
 
   #expandDelivery(node: number, letter: number, input: number): void {
+    if (this.#successor.skips(kindOf.deliver, node, input)) return
     const local = this.parts.locals[node] as Locals
     const first = local.index(this.#from[node] as number, input)
     const { waits, branches = 1 } = local.outcomes[first] as Outcome
@@ -280,7 +286,7 @@ export class Space {
     if (this.model.world.lossy === 0) return
     const { inboxAt, inboxes, world, surroundingsAt } = this.parts
     const spent = world.spend(this.#from[surroundingsAt] as number, budgetIndex.lossy)
-    if (spent < 0) return
+    if (spent < 0 || this.#successor.skips(kindOf.lose, node, input)) return
     const at = inboxAt + node
     this.#successor.reset()
     this.#successor.set(at, (inboxes[node] as Inboxes).remove(this.#from[at] as number, letter))
@@ -354,6 +360,7 @@ export class Space {
 
   /** Visits a step for an input other than a message. An idle step is not enabled, unless it is `due`. */
   #take(kind: number, node: number, arg: number, input: number, surroundings: number, due = false): void {
+    if (this.#successor.skips(kind, node, arg)) return
     const local = this.parts.locals[node] as Locals
     const first = local.index(this.#from[node] as number, input)
     const { branches = 1 } = local.outcomes[first] as Outcome

@@ -24,6 +24,7 @@ export class Ticks {
    * nothing. Each combination of the clocks is one action.
    */
   expand(state: Int32Array): void {
+    if (this.#successor.skips(kindOf.tick, 0, 0)) return
     const { n, inboxAt, inboxes } = this.#parts
     let changes = false
     for (let node = 0; node < n; node++) {

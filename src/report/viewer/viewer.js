@@ -183,6 +183,8 @@ function lanesOf(place, top) {
 const arrows = story.steps.flatMap((step, i) =>
   step.takes ? [{ from: step.takes.sent, to: i, takes: step.takes, lost: step.kind === 'lose' }] : [],
 )
+for (const takes of story.undelivered ?? [])
+  arrows.push({ from: takes.sent, to: Math.max(0, takes.sent), takes, open: true })
 
 function arrowsWithin(first, last) {
   return arrows.flatMap(arrow => {
@@ -193,11 +195,11 @@ function arrowsWithin(first, last) {
   })
 }
 
-function arrowOf({ start, end, takes, lost, to, from }, top) {
-  const [x1, x2] = [laneAt(takes.from), laneAt(takes.to)]
-  const [y1, y2] = [y(start) - top, y(end) - top]
+function arrowOf({ start, end, takes, lost, open, to, from }, top) {
+  const [x1, x2] = [laneAt(takes.from), laneAt(takes.to) + (open ? 24 * Math.sign(takes.from - takes.to) : 0)]
+  const [y1, y2] = [y(start) - top, y(open ? start + 0.6 : end) - top]
   const lit = to === chosen || from === chosen
-  const classes = ['arrow', lost ? 'lost' : '', lit ? 'lit' : ''].filter(Boolean).join(' ')
+  const classes = ['arrow', lost ? 'lost' : '', open ? 'open' : '', lit ? 'lit' : ''].filter(Boolean).join(' ')
   const bend = x1 === x2 ? 34 : 0
   const path = bend
     ? `M${x1} ${y1} C${x1 + bend} ${y1} ${x2 + bend} ${y2} ${x2 + 4} ${y2}`
@@ -209,7 +211,7 @@ function arrowOf({ start, end, takes, lost, to, from }, top) {
   const label = element(
     'text',
     { class: 'soft', x: (x1 + x2) / 2 + bend / 2 + 4, y: (y1 + y2) / 2 - 4, 'text-anchor': 'middle' },
-    kindOf(takes.name),
+    kindOf(takes.name) + (open ? ' has not arrived' : ''),
   )
   if (lit) found.push(label)
   return found

@@ -4,6 +4,7 @@ import { keepsOrder } from '../../lang/typed.ts'
 import { signalOf } from '../../runtime/host/signals.ts'
 import { linkOf, type Transmission } from '../fault.ts'
 import type { Sim } from '../sim.ts'
+import type { InFlight } from '../sim-net.ts'
 import type { FaultSource } from './source.ts'
 import { latencyOf } from './timing.ts'
 
@@ -11,8 +12,8 @@ import { latencyOf } from './timing.ts'
 interface Link {
   readonly from: NodeId
   readonly to: NodeId
-  /** The functions that cancel the messages in flight. */
-  readonly flying: Set<() => void>
+  /** The messages in flight, oldest first. */
+  readonly flying: Set<InFlight>
   /** Datagrams that were in flight when the link went down. */
   readonly held: Named[]
   /** The arrival time of the last message on a connection. */
@@ -27,15 +28,20 @@ export class Links {
   readonly #messageFault: FaultSource['messageFault']
   readonly #links: readonly (readonly Link[])[]
   readonly #latest = new Map<string, Transmission>()
+  /** The messages in flight on all links, oldest first, with the functions that cancel their arrival. */
+  readonly #recalls = new Map<InFlight, () => void>()
   readonly #stream: boolean
+  readonly #holds: boolean
   readonly #usual: number
 
-  constructor(model: ClosedModel, sim: Sim, messageFault: FaultSource['messageFault']) {
+  /** With a fixed `latency`, a message that cannot arrive after that time is lost. */
+  constructor(model: ClosedModel, sim: Sim, messageFault: FaultSource['messageFault'], latency?: number) {
     this.#model = model
     this.#sim = sim
     this.#messageFault = messageFault
     this.#stream = model.world.transport === 'stream'
-    this.#usual = latencyOf(model).usual
+    this.#usual = latency ?? latencyOf(model).usual
+    this.#holds = latency === undefined && !model.delay && !model.world.running
     this.#links = model.nodes.map(({ self: from }) =>
       model.nodes.map(({ self: to }) => ({ from, to, flying: new Set(), held: [], last: 0, open: true })),
     )
@@ -49,6 +55,34 @@ export class Links {
     if (messageFault?.kind === 'lose') return
     if (messageFault?.kind !== 'delay') this.#launch(link, message, this.#usual)
     if (messageFault) this.#launch(link, message, messageFault.ms)
+  }
+
+  get inFlight(): ReadonlyMap<InFlight, unknown> {
+    return this.#recalls
+  }
+
+  /** Lets a message in flight arrive now. */
+  deliver(one: InFlight): void {
+    this.lose(one)
+    const link = this.#linkOf(one)
+    if (link.open) this.#sim.deliver(one.from, one.to, one.message)
+    else if (this.#holds) link.held.push(one.message)
+  }
+
+  lose(one: InFlight): void {
+    this.#recalls.get(one)?.()
+    this.#recalls.delete(one)
+    this.#linkOf(one).flying.delete(one)
+  }
+
+  /** The message that has to arrive before this one, if the links keep the order. */
+  aheadOf(one: InFlight): InFlight | undefined {
+    const [first] = this.#linkOf(one).flying
+    return keepsOrder(this.#model.world.transport) && first !== one ? first : undefined
+  }
+
+  #linkOf({ from, to }: InFlight): Link {
+    return this.#links[from - 1]?.[to - 1] as Link
   }
 
   /** A node went down. Datagrams to it survive a reboot; what it had sent still arrives. */
@@ -83,12 +117,12 @@ export class Links {
   }
 
   #launch(link: Link, message: Named, ms: number): void {
-    const recall = this.#sim.clock.at(this.#arrival(link, ms), () => {
-      link.flying.delete(recall)
-      if (link.open) this.#sim.deliver(link.from, link.to, message)
-      else if (!this.#model.delay && !this.#model.world.running) link.held.push(message)
-    })
-    link.flying.add(recall)
+    const one = { from: link.from, to: link.to, message }
+    this.#recalls.set(
+      one,
+      this.#sim.clock.at(this.#arrival(link, ms), () => this.deliver(one)),
+    )
+    link.flying.add(one)
   }
 
   #notify(link: Link): void {
@@ -105,8 +139,7 @@ export class Links {
   }
 
   #empty(link: Link): void {
-    for (const recall of link.flying) recall()
-    link.flying.clear()
+    for (const one of link.flying) this.lose(one)
     link.held.length = 0
     this.#sim.dropDeferred(link.from, link.to)
   }

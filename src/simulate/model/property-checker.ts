@@ -35,7 +35,7 @@ export class PropertyChecker {
   readonly pending = new Map<ClosedProperty, Map<string, Obligation>>()
   readonly #model: ClosedModel
   readonly #sim: Sim
-  readonly #monitors: Watching
+  readonly monitors: Watching
   readonly #view: View
   /** The fields that the properties read, for each node. */
   readonly #read: readonly (readonly ReadField[])[]
@@ -53,8 +53,8 @@ export class PropertyChecker {
     this.#model = model
     this.#sim = sim
     const machines = model.monitors.map(one => one.machine)
-    this.#monitors = watchers(machines, name => machines.find(one => one.name === name) as never)
-    this.#view = simView(model.nodes, sim, this.#monitors.field)
+    this.monitors = watchers(machines, name => machines.find(one => one.name === name) as never)
+    this.#view = simView(model.nodes, sim, this.monitors.field)
     this.#read = model.nodes.map(node => fieldsRead(node, model.properties))
     this.invalidate()
   }
@@ -79,12 +79,12 @@ export class PropertyChecker {
       for (const one of readers) this.#stale.add(one)
     }
     for (const one of this.#model.properties) if (one.reads.monitors || one.goal?.reads.monitors) this.#stale.add(one)
-    this.#guarded(() => this.#monitors.step(node, step))
+    this.#guarded(() => this.monitors.step(node, step))
   }
 
   /** Passes a signal of the world to the monitors. */
   signal(node: NodeId, signal: Named): void {
-    this.#guarded(() => this.#monitors.sendSignal(signal, node))
+    this.#guarded(() => this.monitors.sendSignal(signal, node))
     this.invalidate()
   }
 
@@ -147,7 +147,7 @@ export class PropertyChecker {
       if (!(error instanceof Breach)) throw error
       this.fail('breach', error.message, this.#evaluating && { property: this.#evaluating.name })
     }
-    const broken = this.#monitors.broken()
+    const broken = this.monitors.broken()
     if (broken)
       this.fail(broken.property, `${broken.site}, at node ${broken.node}`, { why: broken.monitor, node: broken.node })
   }

@@ -20,7 +20,7 @@ export function assumptionsOf(model: TModel | undefined): RuntimeSummary['assump
   const { lossy, duplicating, transport, faults, clocks, running } = model.world
   const budget = (most: number, what: string): string =>
     most === 0 ? `no ${what}` : most === Infinity ? what : `${what} of at most ${most}`
-  const order = keepsOrder(transport) ? 'no reordering' : 'reordering'
+  const order = keepsOrder(transport) ? 'no reordering' : 'any reordering'
   const isTimed = clocks !== undefined || running !== undefined
   const rates = clocks?.drift ? `permits a drift of ${clocks.drift} in ${clocks.per}` : 'has no drift'
   return {

@@ -4,6 +4,7 @@ import { roundLimit } from '../../../core/views.ts'
 import { packed } from '../../tables/packing.ts'
 import { Interner } from '../../tables/pairs.ts'
 import type { Locals } from '../locals.ts'
+import { type TimerSet, union } from '../timer-sets.ts'
 import { livelockText, RingGraph } from './livelock.ts'
 import { full, type Mode, over, own } from './modes.ts'
 import { type RingOrder, turn } from './order-text.ts'
@@ -24,6 +25,8 @@ export interface RingResult extends Omit<Ring, 'mute'> {
   /** The signals for the monitors, in order. */
   readonly left: readonly Emission[]
   readonly order: RingOrder
+  /** The timers that any order with this result arms. A run can take all of these orders in turn. */
+  readonly arms?: TimerSet
   readonly breach?: string
 }
 
@@ -39,6 +42,7 @@ interface RingState {
   readonly mute: readonly boolean[]
   readonly modes: readonly Mode[]
   readonly left: readonly number[]
+  readonly arms?: TimerSet
   readonly order: RingOrder
 }
 
@@ -114,8 +118,9 @@ export class RingOrders {
     const queue = [start]
     const ends = new Map<string, RingResult>()
     const end = (state: RingState, breach?: string) => {
-      const name = `${keyOf({ ...state, mute: [], modes: [] })} ${breach}`
-      if (!ends.has(name)) ends.set(name, this.#endOf(ring, state, breach))
+      const name = `${keyOf({ ...state, mute: [], modes: [], arms: undefined })} ${breach}`
+      const first = ends.get(name) ?? this.#endOf(ring, state, breach)
+      ends.set(name, { ...first, arms: union(first.arms, state.arms) })
     }
     for (let at = 0; at < queue.length; at++) {
       const state = queue[at] as RingState
@@ -177,12 +182,13 @@ export class RingOrders {
 
   #takeTurn(ring: Ring, i: number, state: RingState): RingState | string {
     const node = ring.members[i] as number
-    const { next, said, heard, breach } = this.#take(node, state.locals[i] as number, this.#inputs.turn(node))
+    const { next, said, heard, arms, breach } = this.#take(node, state.locals[i] as number, this.#inputs.turn(node))
     if (breach !== undefined) return breach
     return {
       ...state,
       locals: state.locals.with(i, next),
       queues: state.queues.with(i, [...(state.queues[i] as number[]), ...said]),
+      arms: union(state.arms, arms),
       mute: state.mute.with(i, false),
       left: this.#recorded(node, state.left, heard),
       order: [...state.order, turn(node)],
@@ -198,30 +204,33 @@ export class RingOrders {
     const [payload = 0, ...rest] = state.queues[sender] as readonly number[]
     const from = ring.members[sender] as number
     const [locals, queues] = [[...state.locals], [...state.queues]]
-    let { left } = state
+    let { left, arms } = state
     queues[sender] = rest
     const takers = groups.flatMap((group, g) =>
       state.modes[g] === full || (state.modes[g] === own && group.includes(sender)) ? group : [],
     )
     for (const i of [...takers].sort((a, b) => a - b)) {
       const node = ring.members[i] as number
-      const { next, said, heard, breach } = this.#take(
-        node,
-        locals[i] as number,
-        this.#inputs.delivered(node, payload, from),
-      )
+      const {
+        next,
+        said,
+        heard,
+        arms: armed,
+        breach,
+      } = this.#take(node, locals[i] as number, this.#inputs.delivered(node, payload, from))
       if (breach !== undefined) return breach
       locals[i] = next
+      arms = union(arms, armed)
       queues[i] = [...(queues[i] as number[]), ...said]
       left = this.#recorded(node, left, heard)
     }
-    return { ...state, locals, queues, left, order: [...state.order, from] }
+    return { ...state, locals, queues, left, arms, order: [...state.order, from] }
   }
 
   #take(node: number, local: number, input: number) {
-    const { next, signals, emitted, breach } = (this.#locals[node] as Locals).take(local, input)
+    const { next, signals, emitted, arms, breach } = (this.#locals[node] as Locals).take(local, input)
     const heard: Emission | undefined = emitted.length > 0 ? { node, signals: emitted } : undefined
-    return { next, said: this.#multicasts(signals), heard, breach }
+    return { next, said: this.#multicasts(signals), heard, arms, breach }
   }
 
   #multicasts(signals: readonly Named[]): number[] {
@@ -241,10 +250,10 @@ export class RingOrders {
 }
 
 /** The key of a ring state. It omits `order`, so that orders with the same effect are merged. */
-function keyOf({ locals, queues, mute, modes, left }: RingState): string {
+function keyOf({ locals, queues, mute, modes, left, arms }: RingState): string {
   const numbers = [...locals]
   for (const queue of queues) numbers.push(queue.length, ...queue)
   for (const one of mute) numbers.push(one ? 1 : 0)
   numbers.push(...modes, ...left)
-  return packed(numbers)
+  return `${arms ?? ''} ${packed(numbers)}`
 }

@@ -2,6 +2,7 @@ import { roundLimit } from '../../../core/views.ts'
 import { Trie } from '../../tables/pairs.ts'
 import type { Locals, Outcome } from '../locals.ts'
 import type { Monitors } from '../monitors.ts'
+import { type TimerSet, union } from '../timer-sets.ts'
 import { livelockText } from './livelock.ts'
 import type { ViewInputs } from './view-inputs.ts'
 
@@ -11,6 +12,7 @@ interface RoundOutcome {
   readonly next: readonly number[]
   /** The events for the monitors, in order, as ids from `Monitors.noticed`. */
   readonly heard: readonly number[]
+  readonly arms: TimerSet
   readonly breach: string | undefined
 }
 
@@ -38,6 +40,7 @@ export class ViewRounds {
   readonly #queue: number[] = []
   #queued = 0
   #events: number[] | undefined
+  #arms: TimerSet
   #breach: string | undefined
 
   constructor(inputs: ViewInputs, locals: readonly Locals[], monitors: Monitors) {
@@ -93,6 +96,7 @@ export class ViewRounds {
     this.#next = members.map(node => state[node] as number)
     this.#queued = 0
     this.#events = undefined
+    this.#arms = undefined
     this.#breach = undefined
   }
 
@@ -109,7 +113,7 @@ export class ViewRounds {
         this.#take(i, node, this.#inputs.opened(node, letter))
       }
     }
-    const made = { next: this.#next, heard: this.#events?.slice() ?? noEvents, breach: this.#breach }
+    const made = { next: this.#next, heard: this.#events?.slice() ?? noEvents, arms: this.#arms, breach: this.#breach }
     this.#known.set(id, made)
     return made
   }
@@ -136,10 +140,11 @@ export class ViewRounds {
     if (next > 0) return next - 1
     const outcome = (this.#locals[node] as Locals).outcomes[index] as Outcome
     this.#breach ??= outcome.breach
+    this.#arms = union(this.#arms, outcome.arms)
     return outcome.next
   }
 
-  /** Computes the digest of an outcome. A runtime error is left as unknown, so that `#follow` reads the outcome itself. */
+  /** Computes the digest of an outcome. With a runtime error or `arms` the next state is -1, and `#follow` reads the outcome itself. */
   #digest(node: number, index: number): Int32Array {
     const at = index * perOutcome
     let digests = this.#digests[node] as Int32Array
@@ -149,7 +154,7 @@ export class ViewRounds {
       this.#digests[node] = digests = more
     }
     const { node: of, outcomes } = this.#locals[node] as Locals
-    const { next, signals, emitted, breach } = outcomes[index] as Outcome
+    const { next, signals, emitted, breach, arms } = outcomes[index] as Outcome
     const said = this.#multicasts
     const first = said.length
     for (const signal of signals) {
@@ -159,7 +164,7 @@ export class ViewRounds {
     digests[at + multicastsAt] = said.length > first ? first : 0
     if (said.length > first) said.push(-1)
     digests[at + eventAt] = this.#monitors.noticed(of.self, emitted)
-    digests[at + nextAt] = breach === undefined ? next + 1 : 0
+    digests[at + nextAt] = breach === undefined && arms === undefined ? next + 1 : -1
     return digests
   }
 }

@@ -1,0 +1,21 @@
+/// A model for steered walks, which reach late terms of the registry's lease after many faults.
+
+use ticket/messages: GrantTicket, ReleaseTicket, RevokeTicket, ShutDown, MayExit
+use ticket/models/late-messages: LateStorm
+
+/// Two sites and an arbitrator, with any delay, drifting clocks, and any number of faults and commands.
+model TicketDeep of LateStorm {
+  nodes 3 { Ticket { arbitrators: { 3 }, drift: 10, inquires: true } }
+  world {
+    links datagram, lossy, duplicating <= 100
+    clocks timed, tick 1s, drift 1 in 10
+    partitions
+    cuts
+    kills
+    gone after MayExit
+    operator ReleaseTicket at { 1, 2 }
+    operator RevokeTicket at { 1, 2 }
+    operator ShutDown at any node
+  }
+  sometimes moves: 2.granted
+}

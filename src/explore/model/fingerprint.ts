@@ -1,0 +1,44 @@
+import { key } from '../../core/value.ts'
+import type { TExpr, TModel, TProgram } from '../../lang/typed.ts'
+
+/** Locations, comments and the expected result do not affect a search. Any other field does, including one that is added later. */
+const irrelevant: ReadonlySet<string> = new Set(['span', 'file', 'module', 'doc', 'expect'])
+
+/** A digest of a model's whole tree, with the machines, functions, constants and types that it uses. */
+export function fingerprintOf(model: TModel, program: TProgram): string {
+  const seen = new Map<object, number>()
+  let [low, high] = [0x811c9dc5, 0x9e3779b9]
+  const add = (text: string): void => {
+    for (let i = 0; i <= text.length; i++) {
+      const code = i < text.length ? text.charCodeAt(i) : -1
+      low = Math.imul(low ^ code, 0x01000193)
+      high = Math.imul(((high << 13) | (high >>> 19)) ^ code, 0x5bd1e995)
+    }
+  }
+  const visit = (value: unknown): void => {
+    if (typeof value !== 'object' || value === null) add(String(value))
+    else if (seen.has(value)) add(`#${seen.get(value)}`)
+    else {
+      // Only declarations can be recursive, and they have names.
+      if ('name' in value) seen.set(value, seen.size)
+      add('(')
+      for (const part of partsOf(value, program)) visit(part)
+      add(')')
+    }
+  }
+  visit(model)
+  return [high, low].map(one => (one >>> 0).toString(16).padStart(8, '0')).join('')
+}
+
+function partsOf(value: object, { modules }: TProgram): Iterable<unknown> {
+  if (Symbol.iterator in value) return value as Iterable<unknown>
+  if ('hash' in value && 'handlers' in value) return [value.hash]
+  const expr = value as TExpr
+  if (expr.kind === 'literal') return [key(expr.value)]
+  if (expr.kind === 'const') return [modules.get(expr.module)?.consts.find(one => one.name === expr.name)]
+  const isQuoted = (name: string, part: unknown): boolean =>
+    (name === 'source' || name === 'text') && typeof part === 'string'
+  return Object.entries(value)
+    .filter(([name, part]) => part !== undefined && !irrelevant.has(name) && !isQuoted(name, part))
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+}
