@@ -109,6 +109,10 @@ model SatelliteFleetRules of SatelliteRules {
   always quorate: true
   always ofQuorateRing: true
   sometimes moved: true
+  /// The index by group lists exactly the nodes that have a process in it.
+  always groupsIndexed:
+    forall p in parents:
+      get(p.directory.byGroup, "g") ?? {} == { n for n, processes in p.directory.byNode where processes != {} }
   /// No parent is assigned more satellites than its capacity.
   always withinCapacity:
     forall p in parents:
