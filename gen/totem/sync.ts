@@ -45,8 +45,8 @@ import {
  *
  * A new ring restarts the synchronisation.
  *
- * Invariant: a service is activated only after the messages of every member's turn are delivered. No property states this directly.
- * The mutant `BarrierFirst` breaks it, and `groupsSettle` detects that in the simulation `ClustersComing` of corosync/models.
+ * Invariant: a service is activated only after the messages of every member's turn are delivered. The model `SyncTurns` checks
+ * that, and the mutant `BarrierFirst` breaks it.
  */
 
 const file = 'spec/totem/sync.mu'

@@ -1,6 +1,6 @@
 /// A model for steered walks, which reach late terms of the registry's lease after many faults.
 
-use ticket/messages: GrantTicket, ReleaseTicket, RevokeTicket, ShutDown, MayExit
+use ticket/messages: ReleaseTicket, RevokeTicket, ShutDown, MayExit
 use ticket/models/late-messages: LateStorm
 
 /// Two sites and an arbitrator, with any delay, drifting clocks, and any number of faults and commands.
