@@ -19,6 +19,8 @@ export class ScenarioWorld {
   readonly checker: PropertyChecker
   /** The next message that fits is lost. */
   toLose: ((one: Transmission) => boolean) | undefined
+  /** A message has arrived that no node has sent. */
+  forged = false
   readonly #model: ClosedModel
   #started = false
 

@@ -97,6 +97,7 @@ test.each([
   ['crash 2  settle  expect 1.told', undefined],
   ['cut 1 to 2  settle  expect 1.told and 2.told and 2.heard == 0', undefined],
   ['crash 2  settle  expect not 1.told  run Lost(peer: 2) at 1', undefined],
+  ['settle  forge First from 1 to 2  expect 2.heard == 3', undefined],
   ['deliver Second to 2', 'Second cannot overtake First on a stream'],
   ['settle  crash 1  restart 1  settle  expect 2.heard == 4', 'notThree is violated after 10001 ms'],
 ])('a scenario plays in the world of its model: %s', async (acts, why) => {

@@ -101,7 +101,7 @@ interface ActFailure {
 }
 
 /** Reports a runtime error in the spec, a failed assertion or a violated invariant, any of which may follow any act. */
-function runtimeFailure({ sim, checker }: ScenarioWorld): ActFailure | undefined {
+function runtimeFailure({ sim, checker, forged }: ScenarioWorld): ActFailure | undefined {
   const halted = sim.halted()
   if (halted) return { why: `node ${halted.node} halted: ${halted.why.message}` }
   const broken = checker.monitors.broken()
@@ -109,8 +109,8 @@ function runtimeFailure({ sim, checker }: ScenarioWorld): ActFailure | undefined
   checker.invalidate()
   checker.check()
   const { violation, brief } = checker
-  // A model claims no invariant beyond its bounds. A runtime error in a monitor counts anywhere.
-  if (!violation || (violation.beyond !== undefined && brief?.property !== 'breach')) return undefined
+  // A model claims no invariant beyond its bounds, or against forgery. A runtime error in a monitor counts anywhere.
+  if (!violation || ((forged || violation.beyond !== undefined) && brief?.property !== 'breach')) return undefined
   return { why: `${brief?.property} is violated after ${violation.at} ms: ${violation.why}` }
 }
 
@@ -156,6 +156,7 @@ function play(act: TAct, player: Player): ActFailure | undefined {
 /** A message that no node has sent arrives now, whatever the state of the network. */
 function forge({ message, from, to }: TAct & { readonly kind: 'forge' }, player: Player): ActFailure | undefined {
   if (!player.sim.up(to)) return { why: `node ${to} is down` }
+  player.world.forged = true
   try {
     const value = evaluate(message, environment(player, new Map()), player.model.file)
     const why = misfit(message.type as Shape, value)

@@ -87,12 +87,7 @@ scenario "a wiped site does not count the answers to its earlier process" on Thr
   expect not 1.confirmed
 }
 
-/// A voter that is wiped forgets its promise, even if a site has counted it.
-model LateWipe of LateStorm {
-  always countedAreBound: true
-}
-
-scenario "a member that is wiped during a rival's first heartbeat is not counted by both sites" on LateWipe with {
+scenario "a member that is wiped during a rival's first heartbeat is not counted by both sites" on LateStorm with {
   Ticket { volatile: true, expire: 60s, renewalFreq: 20s, retries: 8, drift: 1_000 },
   FirstGrant { grants: false }
 } {
