@@ -211,9 +211,9 @@ function arrowOf({ start, end, takes, lost, open, to, from }, top) {
   const label = element(
     'text',
     { class: 'soft', x: (x1 + x2) / 2 + bend / 2 + 4, y: (y1 + y2) / 2 - 4, 'text-anchor': 'middle' },
-    kindOf(takes.name) + (open ? ' has not arrived' : ''),
+    kindOf(takes.name),
   )
-  if (lit) found.push(label)
+  if (lit && !open) found.push(label)
   return found
 }
 
