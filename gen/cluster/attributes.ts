@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'ebc5738e48f8710c6170e4d1b4f55ec59375172a93e42a431bd3ec8e1061e9fd',
+  hash: 'aba785fed87ed435d061aadc71a37757d44dadd87cebe7c945555ee7f8c09c95',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -2,6 +2,7 @@
 
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
+import { $delegated } from '../../src/core/delegation.ts'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
@@ -15,6 +16,7 @@ import {
   given,
   has,
   indices,
+  intersect,
   keepKeys,
   keepPairs,
   keysOf,
@@ -385,6 +387,7 @@ import {
 import { started, stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
+import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Regular,
   RegularShape,
@@ -511,6 +514,7 @@ const InDoubt$ = maker<CibWord>('kind', 'ring', 'resources')
 const Brings$ = maker<CibWord>('kind', 'ring', 'report')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
 const Serving$ = maker<Serving>('kind', 'quorate')
+const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const Runs$ = maker<Deed>('kind', 'host', 'job')
 const Passes$ = maker<Deed>('kind')
 const Dismiss$ = maker<Directive>('kind')
@@ -612,6 +616,8 @@ export interface ControllerConfig {
   readonly survivesFailedPlans: boolean
   /** Whether `Proposal` has an effect. Only the checks of the gate set this. */
   readonly takesProposals: boolean
+  /** Whether `cluster/controller/sightings` applies. Daemons set this. */
+  readonly awaitsSaves: boolean
 }
 
 export interface ControllerState {
@@ -718,6 +724,11 @@ export interface ControllerState {
   readonly held: boolean
   /** Satellites in their grace period, without which transitions continue. */
   readonly unheard: SortedSet<NodeId>
+  /** The members that have been with this node on every ring since it last recorded a newcomer. */
+  readonly companions: SortedSet<NodeId>
+  /** The sequence number of that ring, until the record is saved. */
+  readonly unsavedSighting: number | null
+  readonly reportAwaitsSave: boolean
   /** The cluster's time: the last reading that was delivered. */
   readonly time: LocalTime | null
   readonly locks: SortedMap<string, ShutdownLock>
@@ -822,6 +833,9 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     remotes: emptyMap<number, NodeId>(),
     held: false,
     unheard: emptySet<NodeId>(),
+    companions: emptySet<NodeId>(),
+    unsavedSighting: null,
+    reportAwaitsSave: false,
     time: null,
     locks: emptyMap<string, ShutdownLock>(),
     carried: emptyMap<NodeId, Carryover>(),
@@ -889,6 +903,9 @@ function copy(state: ControllerState): Open<ControllerState> {
     remotes: state.remotes,
     held: state.held,
     unheard: state.unheard,
+    companions: state.companions,
+    unsavedSighting: state.unsavedSighting,
+    reportAwaitsSave: state.reportAwaitsSave,
     time: state.time,
     locks: state.locks,
     carried: state.carried,
@@ -999,6 +1016,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.unheard = first.unheard
     settled = true
   }
+  if (phase !== 'Waiting' && !same(state.reportAwaitsSave, first.reportAwaitsSave)) {
+    state.reportAwaitsSave = first.reportAwaitsSave
+    settled = true
+  }
   if (phase !== 'Acting' && !same(state.awaitingTime, first.awaitingTime)) {
     state.awaitingTime = first.awaitingTime
     settled = true
@@ -1040,7 +1061,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('start', () => x => onStart(x))
     .with('Inherited', () => (x, { body }) => onInherited(x, body as Inherited))
     .with('Loaded', () => (x, { body }) => onLoaded(x, body as Loaded))
-    .with('Transitional', () => x => onTransitional(x))
+    .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
@@ -1051,6 +1072,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
       .with('Acting', () => x => onEnough(x))
       .with('Waiting', () => ignoring('a new ring was installed meanwhile'))
       .exhaustive())
+    .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('Announced', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Waiting', () => onlyFor(
         'word',
@@ -1124,52 +1146,53 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:213 */
+/** spec/cluster/controller.mu:215 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:214 */
+/** spec/cluster/controller.mu:216 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(281, probes)
-  state.survived = x.wrote(282, sameBoot)
+  state.inherited = x.wrote(288, probes)
+  state.survived = x.wrote(289, sameBoot)
 }
 
-/** spec/cluster/controller.mu:218 */
+/** spec/cluster/controller.mu:220 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(283, alter(state.replica, { cluster }))
+  state.replica = x.wrote(290, alter(state.replica, { cluster }))
 }
 
 /**
  * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
  * (spec/cluster/controller/status-exchange.mu:25)
  */
-function onTransitional(x: ControllerWork): void {
+function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(284, emptySet<NodeId>())
+  state.companions = x.wrote(291, intersect(state.companions, along))
+  state.members = x.wrote(292, emptySet<NodeId>())
 }
 
-/** spec/cluster/controller/status-exchange.mu:30 */
+/** spec/cluster/controller/status-exchange.mu:31 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(285, installed)
-  state.members = x.wrote(286, all)
+  state.ring = x.wrote(293, installed)
+  state.members = x.wrote(294, all)
 }
 
 /**
  * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
  * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
- * (spec/cluster/controller/status-exchange.mu:50)
+ * (spec/cluster/controller/status-exchange.mu:52)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    287,
+    295,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1177,67 +1200,78 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(288, size(satellitesOf(cluster)) === 0)) {
-    sendStatusReport(x)
+  if (x.asked(296, size(satellitesOf(cluster)) === 0)) {
+    reportWhenSaved(x)
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:56 */
+/** spec/cluster/controller/status-exchange.mu:58 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(289, !established)) {
-    state.seen = x.wrote(290, emptyMap<NodeId, number>())
+  if (x.asked(297, !established)) {
+    state.seen = x.wrote(298, emptyMap<NodeId, number>())
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:60 */
+/** spec/cluster/controller/status-exchange.mu:62 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(291, true)
-  state.mayHaveForgotten = x.wrote(292, true)
+  state.resetUnproven = x.wrote(299, true)
+  state.mayHaveForgotten = x.wrote(300, true)
 }
 
-/** spec/cluster/controller/status-exchange.mu:65 */
+/** spec/cluster/controller/status-exchange.mu:67 */
 function onAllKnowSatellites(x: ControllerWork): void {
-  sendStatusReport(x)
+  reportWhenSaved(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:146 */
+/** spec/cluster/controller/status-exchange.mu:148 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(293, now !== state.quorate)) return x.refuse(293) // the value is unchanged
-  state.quorate = x.wrote(294, now)
-  if (x.asked(295, has(keysOf(state.reports), self))) {
+  if (!x.asked(301, now !== state.quorate)) return x.refuse(301) // the value is unchanged
+  state.quorate = x.wrote(302, now)
+  if (x.asked(303, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:213 */
+/** spec/cluster/controller/status-exchange.mu:215 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    296,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:214:18'),
-  )) return x.refuse(296)
+    304,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:216:18'),
+  )) return x.refuse(304)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
+}
+
+/** spec/cluster/controller/sightings.mu:36 */
+function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
+  const { state } = x
+  // it is not the save of the latest newcomer
+  if (!x.asked(305, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(305)
+  state.unsavedSighting = x.wrote(306, null)
+  if (!x.asked(307, state.reportAwaitsSave)) return x.refuse(307) // no report has waited for it
+  state.reportAwaitsSave = x.wrote(308, false)
+  sendStatusReport(x)
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:223)
+ * (spec/cluster/controller.mu:227)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(297, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(298, put(state.reports, from2, report))
-        if (x.asked(299, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(309, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(310, put(state.reports, from2, report))
+        if (x.asked(311, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(300, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(312, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1245,59 +1279,59 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(301, same(theirs2, state.ring))) {
-        state.carried = x.wrote(302, put(state.carried, from2, carryover))
+      if (x.asked(313, same(theirs2, state.ring))) {
+        state.carried = x.wrote(314, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(303, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(304, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(315, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(316, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs4, report: report2 } = msg
-      if (x.asked(305, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(306, put(state.roleReports, from2, report2))
+      if (x.asked(317, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(318, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs5, able } = msg
-      if (x.asked(307, same(theirs5, state.ring))) {
+      if (x.asked(319, same(theirs5, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs6, resources } = msg
-      if (x.asked(308, same(theirs6, state.ring))) {
-        state.doubts = x.wrote(309, union(state.doubts, resources))
+      if (x.asked(320, same(theirs6, state.ring))) {
+        state.doubts = x.wrote(321, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(310, has(keysOf(state.reports), from2))) {
+      if (x.asked(322, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          311,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '235:53'), { quorate: now })),
+          323,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '239:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(312, has(keysOf(state.reports), from2))) {
+      if (x.asked(324, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          313,
+          325,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '236:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '237:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '240:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '241:9').own, job, ending),
             }),
           ),
         )
@@ -1306,18 +1340,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(314, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(326, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          315,
+          327,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '242:9'), {
+            alter(valueAt(state.reports, from2, '246:9'), {
               absences: put(
-                valueAt(state.reports, from2, '242:9').absences,
+                valueAt(state.reports, from2, '246:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '242:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '246:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1325,35 +1359,35 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(316, has(state.roleReports, from2) && node !== from2)) {
+        if (x.asked(328, has(state.roleReports, from2) && node !== from2)) {
           state.roleReports = x.wrote(
-            317,
+            329,
             put(
               state.roleReports,
               from2,
-              alter(valueAt(state.roleReports, from2, '244:11'), {
-                roles: dropKeys(valueAt(state.roleReports, from2, '244:38').roles, setOf<NodeId>([node])),
+              alter(valueAt(state.roleReports, from2, '248:11'), {
+                roles: dropKeys(valueAt(state.roleReports, from2, '248:38').roles, setOf<NodeId>([node])),
               }),
             ),
           )
         }
-        if (x.asked(318, from2 === self)) {
-          state.fenced = x.wrote(319, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(330, from2 === self)) {
+          state.fenced = x.wrote(331, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs7, node: node2 } = msg
-      if (x.asked(320, same(theirs7, state.ring))) {
+      if (x.asked(332, same(theirs7, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs8, fencer } = msg
-      if (x.asked(321, same(theirs8, state.ring))) {
-        if (x.asked(322, fencer === self)) {
+      if (x.asked(333, same(theirs8, state.ring))) {
+        if (x.asked(334, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1361,7 +1395,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(323, has(keysOf(state.reports), from2))) {
+      if (x.asked(335, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1380,7 +1414,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:259)
+ * (spec/cluster/controller.mu:263)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1392,29 +1426,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(324, done2)) {
+      if (x.asked(336, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(325, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(326, true)
+      if (x.asked(337, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(338, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(327, done3)) {
+      if (x.asked(339, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(328, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(329, true)
+      if (x.asked(340, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(341, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1426,10 +1460,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(330, has(keysOf(state.reports), from2))) {
+      if (x.asked(342, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          331,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '274:9'), { quorate: now })),
+          343,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '278:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1437,15 +1471,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(332, same(theirs, state.ring))) {
+      if (x.asked(344, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(333, same(theirs2, state.ring))) {
-        if (x.asked(334, fencer === self)) {
+      if (x.asked(345, same(theirs2, state.ring))) {
+        if (x.asked(346, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1453,7 +1487,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(335, has(keysOf(state.reports), from2))) {
+      if (x.asked(347, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1461,16 +1495,16 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        336,
+        348,
         size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
           isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(337, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(349, emptyMap<string, SortedSet<NodeId>>())
       }
       takeBackDates(x, now2)
       state.replica = x.wrote(
-        338,
+        350,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1479,14 +1513,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(339, same(theirs3, state.ring))) {
+      if (x.asked(351, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(340, same(theirs4, state.ring))) {
+      if (x.asked(352, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1497,7 +1531,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(341, same(theirs5, state.ring))) {
+      if (x.asked(353, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1510,8 +1544,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(342, false)
-      state.fresh = x.wrote(343, false)
+      state.waits = x.wrote(354, false)
+      state.fresh = x.wrote(355, false)
       break matched
     }
     {
@@ -1530,12 +1564,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    344,
+    356,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(344)
-  state.own = x.wrote(345, afterResult(x, state.own, job, ending))
+  )) return x.refuse(356)
+  state.own = x.wrote(357, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1545,44 +1579,44 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(346, done2 && action !== 'on')) {
-    state.fenced = x.wrote(347, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(358, done2 && action !== 'on')) {
+    state.fenced = x.wrote(359, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(348, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(360, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(349, has(state.rebooting, node) && has(state.members, node))) return x.refuse(349)
+  if (!x.asked(361, has(state.rebooting, node) && has(state.members, node))) return x.refuse(361)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(350, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(362, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(351, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(363, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:322)
+ * (spec/cluster/controller.mu:326)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(352, sendsTicks(x))) return x.refuse(352) // another member keeps the time
+  if (!x.asked(364, sendsTicks(x))) return x.refuse(364) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:326 */
+/** spec/cluster/controller.mu:330 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1602,7 +1636,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(353, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(365, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1613,7 +1647,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(354, !has(online(x), node2))) {
+      if (x.asked(366, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1625,14 +1659,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(355, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(367, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(356, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(368, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1652,7 +1686,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(357, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(369, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1660,16 +1694,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:87 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(358, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(370, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    359,
+    371,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(360, state.phase === 'Acting')) {
+  if (x.asked(372, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1677,18 +1711,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:93 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(361, !same(written, state.attributes))) return x.refuse(361) // nothing has changed
+  if (!x.asked(373, !same(written, state.attributes))) return x.refuse(373) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(362, written)
+  state.attributes = x.wrote(374, written)
   // the first transition on this ring will use them
-  if (!x.asked(363, state.phase === 'Acting')) return x.refuse(363)
+  if (!x.asked(375, state.phase === 'Acting')) return x.refuse(375)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(364, completing)
+  state.restarting = x.wrote(376, completing)
   afterEvent(x)
 }
 
@@ -1707,7 +1741,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    365,
+    377,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1729,9 +1763,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(366, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(378, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(367, true)
+  state.held = x.wrote(379, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1742,13 +1776,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(368, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(368)
+  if (!x.asked(380, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(380)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:62:13')
-  if (x.asked(369, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(381, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    370,
+    382,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1764,7 +1798,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      371,
+      383,
       hostOf(
         valueAt(
           state.steps,
@@ -1777,7 +1811,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(372, true)
+  state.held = x.wrote(384, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1788,11 +1822,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    373,
+    385,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    374,
+    386,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1816,19 +1850,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(375, state.held || !same(without2, state.unheard))) return x.refuse(375)
-  if (x.asked(376, !same(without2, state.unheard))) {
+  if (!x.asked(387, state.held || !same(without2, state.unheard))) return x.refuse(387)
+  if (x.asked(388, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(377, false)
-  state.unheard = x.wrote(378, without2)
+  state.held = x.wrote(389, false)
+  state.unheard = x.wrote(390, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:19 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(379, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(379) // the request is not a shutdown
+  if (!x.asked(391, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(391) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
@@ -1841,7 +1875,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(380, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(392, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1854,7 +1888,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:49)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(381, id === shutdownBarrierId)) return x.refuse(381) // the answer is for the runtime
+  if (!x.asked(393, id === shutdownBarrierId)) return x.refuse(393) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1862,7 +1896,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:77 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(382, state.phase === 'Acting')) {
+  if (x.asked(394, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1871,12 +1905,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(383, state.phase === 'Acting' && self === senior(x))) return x.refuse(383)
+  if (!x.asked(395, state.phase === 'Acting' && self === senior(x))) return x.refuse(395)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    384,
+    396,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1885,15 +1919,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(385, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(397, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    386,
+    398,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(386)
+  )) return x.refuse(398)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1924,16 +1958,16 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(387, state.phase === 'Acting')) return x.refuse(387) // a new ring gets a transition anyway
+  if (!x.asked(399, state.phase === 'Acting')) return x.refuse(399) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu:30 */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(388, size(instances) !== 0)) return x.refuse(388) // nothing was left active
+  if (!x.asked(400, size(instances) !== 0)) return x.refuse(400) // nothing was left active
   state.roles = x.wrote(
-    389,
+    401,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -1941,7 +1975,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu:48 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(390, state.dissenter !== null)) {
+  if (x.asked(402, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -1949,24 +1983,25 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/transition.mu:32 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  if (x.asked(391, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+  if (x.asked(403, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
     reportDroppedRoles(x)
   }
-  state.ringProtocol = x.wrote(392, protocol)
+  state.ringProtocol = x.wrote(404, protocol)
 }
 
-/** spec/cluster/controller/status-exchange.mu:36 */
+/** spec/cluster/controller/status-exchange.mu:37 */
 function suspend(x: ControllerWork): void {
   const { config, state } = x
   x.become(0, 'Waiting')
-  state.reports = x.wrote(1, emptyMap<NodeId, Report>())
-  state.doubts = x.wrote(2, emptySet<string>())
-  state.carried = x.wrote(3, emptyMap<NodeId, Carryover>())
-  state.neverQuorate = x.wrote(4, emptySet<NodeId>())
-  state.roleReports = x.wrote(5, emptyMap<NodeId, RoleReport>())
-  state.unableToPlan = x.wrote(6, emptySet<NodeId>())
-  if (x.asked(7, !config.carriesRoles)) {
-    state.roles = x.wrote(8, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
+  state.reportAwaitsSave = x.wrote(1, false)
+  state.reports = x.wrote(2, emptyMap<NodeId, Report>())
+  state.doubts = x.wrote(3, emptySet<string>())
+  state.carried = x.wrote(4, emptyMap<NodeId, Carryover>())
+  state.neverQuorate = x.wrote(5, emptySet<NodeId>())
+  state.roleReports = x.wrote(6, emptyMap<NodeId, RoleReport>())
+  state.unableToPlan = x.wrote(7, emptySet<NodeId>())
+  if (x.asked(8, !config.carriesRoles)) {
+    state.roles = x.wrote(9, emptyMap<NodeId, SortedMap<Instance, RoleRecord>>())
   }
   x.cancel(enough)
 }
@@ -1974,61 +2009,61 @@ function suspend(x: ControllerWork): void {
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:69)
+ * (spec/cluster/controller/status-exchange.mu:71)
  */
 function sendStatusReport(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(9, size(state.members) !== 0)) return // the ring has ended
+  if (!x.asked(10, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
-  if (x.asked(10, state.survived && tracksSurvivors(x))) {
-    state.own = x.wrote(11, asSurvivor(state.own))
+  if (x.asked(11, state.survived && tracksSurvivors(x))) {
+    state.own = x.wrote(12, asSurvivor(state.own))
   }
-  state.survived = x.wrote(12, false)
-  if (x.asked(13, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
-    state.own = x.wrote(14, withProbeFirst(state.own, false))
-    state.resetUnproven = x.wrote(15, false)
+  state.survived = x.wrote(13, false)
+  if (x.asked(14, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+    state.own = x.wrote(15, withProbeFirst(state.own, false))
+    state.resetUnproven = x.wrote(16, false)
   }
-  if (x.asked(16, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(17, state.ring.seq)
+  if (x.asked(17, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(18, state.ring.seq)
   }
   state.seen = x.wrote(
-    18,
+    19,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      19,
+      20,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:82:48')),
-              'spec/cluster/controller/status-exchange.mu:82:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:84:48')),
+              'spec/cluster/controller/status-exchange.mu:84:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.roles = x.wrote(20, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
-  state.fenced = x.wrote(21, emptySet<NodeId>())
+  state.roles = x.wrote(21, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
+  state.fenced = x.wrote(22, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:87:74')) &&
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:89:74')) &&
         tracksSurvivors(x)
     ).map(([n2, h2]) => n2),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:91:13').peer !== null
+      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:93:13').peer !== null
     ).map(
       ([n3, h3]) => [
         n3,
-        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:89:20'), get(state.asOf, n3) ?? 0),
+        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:91:20'), get(state.asOf, n3) ?? 0),
       ] as const
     ),
   )
@@ -2045,7 +2080,7 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(22, size(state.doubted) !== 0)) {
+  if (x.asked(23, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -2062,14 +2097,14 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:117)
+ * (spec/cluster/controller/status-exchange.mu:119)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(23, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(24, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(25, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(24, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(25, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(26, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -2077,7 +2112,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
- * (spec/cluster/controller/status-exchange.mu:128)
+ * (spec/cluster/controller/status-exchange.mu:130)
  */
 function admitSurvivors(x: ControllerWork): void {
   const { self, state } = x
@@ -2086,47 +2121,47 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      26,
+      27,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:130:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:132:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:130:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:132:51').own),
             true,
           ),
         }),
       ),
     )
-    if (x.asked(27, n === self)) {
-      state.own = x.wrote(28, withProbeFirst(asSurvivor(state.own), true))
+    if (x.asked(28, n === self)) {
+      state.own = x.wrote(29, withProbeFirst(asSurvivor(state.own), true))
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:132:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:134:18').unprobed.items) {
       state.reports = x.wrote(
-        29,
+        30,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:133:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:135:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:133:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:135:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(30, n === self)) {
-        state.inherited = x.wrote(31, dropKeys(state.inherited, setOf<Job>([job])))
-        state.own = x.wrote(32, withPendingOperation(state.own, job))
+      if (x.asked(31, n === self)) {
+        state.inherited = x.wrote(32, dropKeys(state.inherited, setOf<Job>([job])))
+        state.own = x.wrote(33, withPendingOperation(state.own, job))
         x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
       }
     }
     state.reports = x.wrote(
-      33,
+      34,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:140:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:142:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2136,40 +2171,40 @@ function admitSurvivors(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:153)
+ * (spec/cluster/controller/status-exchange.mu:155)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(34, 'Acting')
-  if (x.asked(35, tracksSurvivors(x))) {
+  x.become(35, 'Acting')
+  if (x.asked(36, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(36, has(state.members, n))) {
+    if (x.asked(37, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:159:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:159:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:161:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:161:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:160:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:162:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:160:9',
+          'spec/cluster/controller/status-exchange.mu:162:9',
         ),
       })
     } else {
       state.seen = x.wrote(
-        37,
+        38,
         put(
           state.seen,
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:162:20',
+            'spec/cluster/controller/status-exchange.mu:164:20',
           ),
         ),
       )
@@ -2178,54 +2213,54 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:164:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:166:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:165:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:167:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:166:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:168:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:163:9',
+          'spec/cluster/controller/status-exchange.mu:165:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(38, state.seen)
-  state.doubted = x.wrote(39, state.doubts)
-  state.memory = x.wrote(40, rememberDoubts(state.memory, cib, state.doubts, state.members))
-  state.doubts = x.wrote(41, emptySet<string>())
+  state.asOf = x.wrote(39, state.seen)
+  state.doubted = x.wrote(40, state.doubts)
+  state.memory = x.wrote(41, rememberDoubts(state.memory, cib, state.doubts, state.members))
+  state.doubts = x.wrote(42, emptySet<string>())
   cib = alter(cib, {
     now: maxOf(
       pairs(state.reports).filter(([n2, r3]) => keepsTime(x, n2)),
       ([n2, r3]) => r3.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:174:16',
+      'spec/cluster/controller/status-exchange.mu:176:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:176:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:178:51'),
     ),
   })
   state.replica = x.wrote(
-    42,
+    43,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   mergeRoles(x)
   state.waits = x.wrote(
-    43,
+    44,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(44, state.waits)) {
+  if (x.asked(45, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(45, false)
+    state.fresh = x.wrote(46, false)
   }
   state.reports = x.wrote(
-    46,
+    47,
     mapValues(state.reports, (r6, n3) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n3))),
   )
   adoptCarryover(x)
@@ -2235,44 +2270,63 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:201)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:203)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    47,
+    48,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(48, quorum(x))) {
+  if (x.asked(49, quorum(x))) {
     state.replica = x.wrote(
-      49,
+      50,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
-    state.hadQuorum = x.wrote(50, true)
-    state.neverQuorate = x.wrote(51, emptySet<NodeId>())
+    state.hadQuorum = x.wrote(51, true)
+    state.neverQuorate = x.wrote(52, emptySet<NodeId>())
   }
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:313) */
+/** Sends the status report, or has it wait for the save. (spec/cluster/controller/sightings.mu:22) */
+function reportWhenSaved(x: ControllerWork): void {
+  const { config, state } = x
+  if (x.asked(53, config.awaitsSaves && !subset(state.members, state.companions))) {
+    state.seen = x.wrote(
+      54,
+      merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
+    )
+    state.companions = x.wrote(55, state.members)
+    state.unsavedSighting = x.wrote(56, state.ring.seq)
+    x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Controller', number: state.ring.seq }))
+  }
+  if (x.asked(57, state.unsavedSighting !== null && !subset(ringNodesOf(state.replica.cluster), state.members))) {
+    state.reportAwaitsSave = x.wrote(58, true)
+  } else {
+    sendStatusReport(x)
+  }
+}
+
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:317) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    52,
+    59,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '314:56'), now),
-            '314:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '318:56'), now),
+            '318:5',
           ),
         }),
       }),
@@ -2288,9 +2342,9 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(53, has(keysOf(state.reports), from2))) {
+    if (x.asked(60, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        54,
+        61,
         put(
           state.reports,
           from2,
@@ -2319,19 +2373,19 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(55, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(62, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:44:53')))
     }
-    if (x.asked(56, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(63, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(57, from2 === self)) {
-        state.own = x.wrote(58, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(64, from2 === self)) {
+        state.own = x.wrote(65, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
-    if (x.asked(59, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(66, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(60, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(67, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
   }
 }
@@ -2356,7 +2410,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
     state.lasting = x.wrote(
-      61,
+      68,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -2367,17 +2421,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(62, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(69, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    63,
+    70,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(64, !state.stale)) {
-    state.doubted = x.wrote(65, without(state.doubted, names))
+  if (x.asked(71, !state.stale)) {
+    state.doubted = x.wrote(72, without(state.doubted, names))
   }
 }
 
@@ -2387,12 +2441,12 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(66, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(67, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(73, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(74, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:80:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    68,
+    75,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -2406,19 +2460,19 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
       }),
     }),
   )
-  state.roles = x.wrote(69, dropKeys(state.roles, setOf<NodeId>([node])))
+  state.roles = x.wrote(76, dropKeys(state.roles, setOf<NodeId>([node])))
   unlock(
     x,
     setOf<string>(pairs(state.locks).filter(([name2, lock]) => lock.node === node).map(([name2, lock]) => name2)),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(70, alive || size(over) === 0)) {
+  if (x.asked(77, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(71, node === self)) {
+  if (x.asked(78, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -2429,7 +2483,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    72,
+    79,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:103:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -2444,20 +2498,20 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(73, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(80, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(74, node === self)) {
-    state.own = x.wrote(75, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(81, node === self)) {
+    state.own = x.wrote(82, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(76, node === self)) {
+  if (x.asked(83, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -2465,11 +2519,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(77, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(84, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    78,
+    85,
     put(
       state.reports,
       fencer,
@@ -2493,7 +2547,9 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
     place(x),
     it =>
       it !== null
-        ? $attempt<SortedSet<string>>(() => barredOn(runScheduler(state.replica.cluster.cib).work, it)) ??
+        ? $attempt<SortedSet<string>>(
+            () => barredOn($delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib).work, it),
+          ) ??
             barredWithoutPlan(state.replica.cluster.cib, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
@@ -2511,12 +2567,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(79, has(nodes, self))) {
-    state.own = x.wrote(80, afterCleanup(state.own, cleanup, names))
+  if (x.asked(86, has(nodes, self))) {
+    state.own = x.wrote(87, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(81, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(88, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2541,9 +2597,9 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(82, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(89, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    83,
+    90,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2560,8 +2616,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(84, state.phase === 'Acting')) return // the configuration changes only while the controller acts
-  state.roles = x.wrote(85, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
+  if (!x.asked(91, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  state.roles = x.wrote(92, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
     x,
@@ -2574,7 +2630,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        86,
+        93,
         put(
           state.reports,
           n,
@@ -2604,8 +2660,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(87, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(88, withStoppedInDoubt(state.own, names))
+  if (!x.asked(94, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(95, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2617,8 +2673,8 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(89, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(90, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(96, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(97, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2628,7 +2684,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      91,
+      98,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:165:58').name),
     )) {
@@ -2648,7 +2704,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:167:9',
         ),
       })
-    } else if (x.asked(92, has(keysOf(state.reports), n))) {
+    } else if (x.asked(99, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -2663,9 +2719,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(93, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(100, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      94,
+      101,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
@@ -2675,11 +2731,11 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         ),
       ),
     )
-    state.index = x.wrote(95, indexOf(state.steps))
+    state.index = x.wrote(102, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.pausedPromotions = x.wrote(96, emptyMap<string, SortedSet<NodeId>>())
-  state.replica = x.wrote(97, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  state.pausedPromotions = x.wrote(103, emptyMap<string, SortedSet<NodeId>>())
+  state.replica = x.wrote(104, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
 }
 
 /**
@@ -2690,13 +2746,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(98, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(105, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    99,
+    106,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(100, true)
+  state.held = x.wrote(107, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -2717,7 +2773,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:41) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(101, has(state.remotes, host))) {
+  if (x.asked(108, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:42:54'),
@@ -2734,14 +2790,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(102, node === self)) {
+    if (x.asked(109, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(103, node === self)) return // another node shuts down
-    state.own = x.wrote(104, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(110, node === self)) return // another node shuts down
+    state.own = x.wrote(111, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:33:9'))
   }
 }
@@ -2749,7 +2805,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/time.mu:51 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(105, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
+  if (!x.asked(112, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -2764,11 +2820,11 @@ function sendCarryover(x: ControllerWork): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(106, adopted.time)
-  state.locks = x.wrote(107, adopted.locks)
-  state.carried = x.wrote(108, emptyMap<NodeId, Carryover>())
+  state.time = x.wrote(113, adopted.time)
+  state.locks = x.wrote(114, adopted.locks)
+  state.carried = x.wrote(115, emptyMap<NodeId, Carryover>())
   state.replica = x.wrote(
-    109,
+    116,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
     }),
@@ -2780,15 +2836,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(110, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(111, calendarOf(cib) !== null)
+  if (!x.asked(117, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(118, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu:74 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(112, self === senior(x))) {
+  if (x.asked(119, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -2800,11 +2856,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(113, now)
-  state.awaitingTime = x.wrote(114, false)
-  state.locks = x.wrote(115, datedAt(state.locks, now.utc))
+  state.time = x.wrote(120, now)
+  state.awaitingTime = x.wrote(121, false)
+  state.locks = x.wrote(122, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(116, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(123, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -2813,9 +2869,9 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(117, keepsTime(x, node))) {
+  if (x.asked(124, keepsTime(x, node))) {
     state.replica = x.wrote(
-      118,
+      125,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(now, ending.at) }),
@@ -2824,10 +2880,10 @@ function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): vo
     )
   }
   // the result has kept its date
-  if (!x.asked(119, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  if (!x.asked(126, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:122:31'))
   state.postdated = x.wrote(
-    120,
+    127,
     put(
       state.postdated,
       node,
@@ -2852,10 +2908,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:131:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(121, corrected < date)) {
+      if (x.asked(128, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          122,
+          129,
           put(
             state.postdated,
             node,
@@ -2874,8 +2930,8 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu:145 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(123, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(124, dropKeys(state.locks, names))
+  if (!x.asked(130, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(131, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
@@ -2885,7 +2941,7 @@ function unlock(x: ControllerWork, names: SortedSet<string>): void {
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(125, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(132, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -2904,11 +2960,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(126, true)
+      state.partial = x.wrote(133, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        127,
+        134,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, promotionPause),
       )) {
         x.arm(
@@ -2929,10 +2985,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(128, false)
+  state.partial = x.wrote(135, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(129, has(state.armed, promotionPause) && !continues)) {
+  if (x.asked(136, has(state.armed, promotionPause) && !continues)) {
     x.cancel(promotionPause)
   }
   arrange(x, replans)
@@ -2943,7 +2999,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    130,
+    137,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -2956,7 +3012,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    131,
+    138,
     put(
       state.pausedPromotions,
       name2,
@@ -2968,7 +3024,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu:45 */
 function endPause(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(132, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(139, emptyMap<string, SortedSet<NodeId>>())
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
@@ -3000,8 +3056,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(133, isGated)) {
-    state.memory = x.wrote(134, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(140, isGated)) {
+    state.memory = x.wrote(141, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3010,7 +3066,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu:64) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(135, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(142, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3029,9 +3085,9 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(136, append(state.refusals, action))
+  state.refusals = x.wrote(143, append(state.refusals, action))
   state.steps = x.wrote(
-    137,
+    144,
     dropKeys(
       state.steps,
       only(
@@ -3040,7 +3096,7 @@ function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void
       ),
     ),
   )
-  state.index = x.wrote(138, indexOf(state.steps))
+  state.index = x.wrote(145, indexOf(state.steps))
   arrange(x, replansAtRefusal(state.steps))
 }
 
@@ -3049,7 +3105,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
   const { state } = x
   // the gate does not need to know
   if (!x.asked(
-    139,
+    146,
     state.ringProtocol >= gateProtocol && !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped,
   )) return
   x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
@@ -3062,7 +3118,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(140, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(147, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:88:20'),
@@ -3074,15 +3130,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu:36) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(141, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(148, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    142,
+    149,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(143, target !== node)) {
-    state.roles = x.wrote(144, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(150, target !== node)) {
+    state.roles = x.wrote(151, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3092,14 +3148,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: Ending): 
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
   // the result changes no role
   if (!x.asked(
-    145,
+    152,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:46:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    146,
+    153,
     setRecord(
       state.roles,
       node,
@@ -3118,10 +3174,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(147, history.class !== 'stonith')) {
+      if (x.asked(154, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          148,
+          155,
           setRecord(
             state.roles,
             n,
@@ -3144,7 +3200,7 @@ function reportRoles(x: ControllerWork): void {
   const { config, state } = x
   // there is nothing to report
   if (!x.asked(
-    149,
+    156,
     config.carriesRoles && state.ringProtocol >= rolesProtocol && (size(state.roles) !== 0 || state.mayHaveForgotten),
   )) return
   x.emit(Announce$({
@@ -3171,7 +3227,7 @@ function reportDroppedRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu:83 */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(150, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(157, state.ringProtocol >= rolesProtocol)) {
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
         state.members.items.map(n => [n, rolesOfMember(state.roleReports, n, state.doubted)] as const),
@@ -3193,18 +3249,18 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(151, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(158, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(152, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(159, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    153,
+    160,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(154, false)
+    state.mayHaveForgotten = x.wrote(161, false)
   }
-  state.roleReports = x.wrote(155, emptyMap<NodeId, RoleReport>())
+  state.roleReports = x.wrote(162, emptyMap<NodeId, RoleReport>())
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
 
@@ -3212,14 +3268,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(156, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(163, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(157, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(158, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(164, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(165, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3243,17 +3299,17 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(159, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(166, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(160, isFallback)) {
+  if (x.asked(167, isFallback)) {
     compared = put(compared, -1, DigestedStep$({ command: Passes$({ kind: 'Passes' }), after: emptySet<number>() }))
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    161,
+    168,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -3266,10 +3322,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu:36 */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(162, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(163, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(169, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(170, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      164,
+      171,
       put(
         state.expectedDigests,
         from2,
@@ -3277,7 +3333,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(165, from2)
+    state.dissenter = x.wrote(172, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, 1000)
@@ -3287,28 +3343,28 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:26) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(166, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(167, false)
-    return planTransition(input2)
+  if (x.asked(173, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(174, false)
+    return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(168, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(175, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
   const it = $attempt<PlanOutcome>(
-    () => Computed$({ kind: 'Computed', plan: planTransition(input2) }),
+    () => Computed$({ kind: 'Computed', plan: $delegated('cluster/planner.planTransition', planTransition, input2) }),
     { variant: 'Thrown', field: 'error' },
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(169, true)
+    state.planFailed = x.wrote(176, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(170, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(177, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(171, false)
-    if (x.asked(172, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(178, false)
+    if (x.asked(179, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -3318,7 +3374,7 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu:46 */
 function reportIfUnableToPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(173, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(180, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
 }
@@ -3327,10 +3383,10 @@ function reportIfUnableToPlan(x: ControllerWork): void {
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    174,
+    181,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(175, state.phase === 'Acting')) {
+  if (x.asked(182, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -3339,19 +3395,19 @@ function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
-  state.exposed = x.wrote(176, size(state.doubted) !== 0)
+  state.exposed = x.wrote(183, size(state.doubted) !== 0)
   state.vacant = x.wrote(
-    177,
+    184,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
-  state.routes = x.wrote(178, emptyMap<number, Route>())
-  state.lasting = x.wrote(179, emptySet<number>())
-  state.delays = x.wrote(180, emptyMap<number, number>())
-  state.nextExpiry = x.wrote(181, null)
+  state.routes = x.wrote(185, emptyMap<number, Route>())
+  state.lasting = x.wrote(186, emptySet<number>())
+  state.delays = x.wrote(187, emptyMap<number, number>())
+  state.nextExpiry = x.wrote(188, null)
   rearrange(x, List.of<Replan>())
-  state.partial = x.wrote(182, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
+  state.partial = x.wrote(189, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
   state.barred = x.wrote(
-    183,
+    190,
     given(
       place(x),
       it =>
@@ -3372,9 +3428,9 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(184, true)
-  state.onlyNotified = x.wrote(185, false)
-  state.restarting = x.wrote(186, emptySet<number>())
+  state.stale = x.wrote(191, true)
+  state.onlyNotified = x.wrote(192, false)
+  state.restarting = x.wrote(193, emptySet<number>())
 }
 
 /**
@@ -3384,7 +3440,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    187,
+    194,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:49:28'),
@@ -3393,16 +3449,16 @@ function afterEvent(x: ControllerWork): void {
   )
   advance(x)
   if (x.asked(
-    188,
+    195,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(189, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(196, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(190, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(197, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3412,7 +3468,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(191, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(198, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -3424,34 +3480,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(192, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(199, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(193, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(194, state.stale)) {
+  if (!x.asked(200, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(201, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(195, !state.held)) return // satellites have yet to report
-  if (!x.asked(196, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(197, state.stale && !underWay(x))) {
+  if (!x.asked(202, !state.held)) return // satellites have yet to report
+  if (!x.asked(203, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(204, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(198, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(205, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(199, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(206, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:88:5')
     computeTransition(x)
   }
-  if (x.asked(200, state.stale)) {
-    state.due = x.wrote(201, emptySet<number>())
-    state.backlog = x.wrote(202, emptyMap<number, List<number>>())
+  if (x.asked(207, state.stale)) {
+    state.due = x.wrote(208, emptySet<number>())
+    state.backlog = x.wrote(209, emptyMap<number, List<number>>())
   }
-  if (!x.asked(203, !state.stale)) return // actions are in flight
+  if (!x.asked(210, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(204, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(211, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:96:5')
     for (const id of next.items) {
       admit(x, id)
@@ -3459,9 +3515,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(205, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(212, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(206, size(absent) >= size(state.members))) {
+    if (x.asked(213, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3489,9 +3545,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(207, emptySet<number>())
+  state.due = x.wrote(214, emptySet<number>())
   if (x.asked(
-    208,
+    215,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -3509,8 +3565,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(209, isFull(x, h))) {
-        state.backlog = x.wrote(210, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(216, isFull(x, h))) {
+        state.backlog = x.wrote(217, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3526,10 +3582,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:139:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:54'))
-  for (let turn = 0; x.asked(211, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(218, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:140:5')
     if (x.asked(
-      212,
+      219,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:10')) &&
         !valueAt(
           state.steps,
@@ -3542,7 +3598,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    213,
+    220,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -3554,21 +3610,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      214,
+      221,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(215, false)
+      state.onlyNotified = x.wrote(222, false)
     }
-    state.due = x.wrote(216, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(223, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      217,
+      224,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:155:39')),
     )
-    state.steps = x.wrote(218, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(225, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -3577,7 +3633,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:168)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(219, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(226, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:169:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -3613,10 +3669,10 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(220, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(221, requests)
-  if (x.asked(222, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(223, false)
+  if (!x.asked(227, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(228, requests)
+  if (x.asked(229, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(230, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -3626,13 +3682,13 @@ function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(224, planned === null)) {
+  if (x.asked(231, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(225, planned !== null)) return // a member cannot plan
+  if (!x.asked(232, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(226, planned.begins)) {
-      state.memory = x.wrote(227, input2.memory)
+    if (x.asked(233, planned.begins)) {
+      state.memory = x.wrote(234, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
       for (const s of planned.steps.values) {
@@ -3650,13 +3706,13 @@ function computeTransition(x: ControllerWork): void {
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
-  state.stale = x.wrote(228, false)
-  state.restarting = x.wrote(229, emptySet<number>())
-  state.refusals = x.wrote(230, List.of<RefusedAction>())
-  state.steps = x.wrote(231, planned)
-  state.index = x.wrote(232, indexOf(state.steps))
-  state.due = x.wrote(233, keysOf(state.steps))
-  state.backlog = x.wrote(234, emptyMap<number, List<number>>())
+  state.stale = x.wrote(235, false)
+  state.restarting = x.wrote(236, emptySet<number>())
+  state.refusals = x.wrote(237, List.of<RefusedAction>())
+  state.steps = x.wrote(238, planned)
+  state.index = x.wrote(239, indexOf(state.steps))
+  state.due = x.wrote(240, keysOf(state.steps))
+  state.backlog = x.wrote(241, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu:249 */
@@ -3664,33 +3720,33 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const { state } = x
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
-  state.doubted = x.wrote(235, plan.doubted)
-  state.exposed = x.wrote(236, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(237, routesOf(state.steps, work))
-  state.lasting = x.wrote(238, unabortable(state.steps, work))
+  state.doubted = x.wrote(242, plan.doubted)
+  state.exposed = x.wrote(243, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(244, routesOf(state.steps, work))
+  state.lasting = x.wrote(245, unabortable(state.steps, work))
   state.delays = x.wrote(
-    239,
+    246,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(240, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(241, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10'))) {
+    state.vacant = x.wrote(247, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
+    if (x.asked(248, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(242, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(249, put(state.vacant, ticket, result))
     }
-    if (x.asked(243, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:260:10') && !done2)) {
+    if (x.asked(250, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:260:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(244, plan.notifiesOnce)
-  state.locks = x.wrote(245, plan.locks)
-  if (x.asked(246, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(251, plan.notifiesOnce)
+  state.locks = x.wrote(252, plan.locks)
+  if (x.asked(253, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(247, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(254, nextExpiryIn(work))
   state.barred = x.wrote(
-    248,
+    255,
     given(
       place(x),
       it =>
@@ -3698,7 +3754,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(249, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(256, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -3717,26 +3773,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(250, admitted)) return // the gate has refused it
+  if (!x.asked(257, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:309:45').action
-  if (x.asked(251, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(252, dropKeys(state.locks, setOf<string>([job.name])))
+  if (x.asked(258, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(259, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(253, has(state.remotes, h))) {
+  if (x.asked(260, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(254, route !== null)) {
-    state.doubted = x.wrote(255, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(261, route !== null)) {
+    state.doubted = x.wrote(262, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(256, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(263, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        257,
+        264,
         put(
           state.reports,
           n,
@@ -3747,9 +3803,9 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
       )
     }
   }
-  if (!x.asked(258, h === place(x))) return // another node runs it
-  state.own = x.wrote(259, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(260, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(265, h === place(x))) return // another node runs it
+  state.own = x.wrote(266, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(267, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
@@ -3769,19 +3825,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:333:59'))
         : false,
   )
-  if (x.asked(261, hostOf(step) === null || unreachable)) {
+  if (x.asked(268, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(262, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(269, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      263,
+      270,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:340:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(264, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(271, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3799,8 +3855,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h3, job: job2 } = it2
       setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
       commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(265, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(266, withoutMonitor(state.own, job2))
+      if (!x.asked(272, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(273, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -3814,11 +3870,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h5, name: name3 } = it2
       const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(267, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(274, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(268, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(275, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          269,
+          276,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -3833,8 +3889,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
-      if (x.asked(270, state.exposed)) {
-        if (x.asked(271, h6 === place(x))) {
+      if (x.asked(277, state.exposed)) {
+        if (x.asked(278, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3844,7 +3900,7 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h7 } = it2
       state.replica = x.wrote(
-        272,
+        279,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
@@ -3859,8 +3915,8 @@ function fire(x: ControllerWork, id: number): void {
         }),
       )
       commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(273, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(274, true)
+      if (!x.asked(280, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(281, true)
       x.emit(Departing$({
         kind: 'Departing',
         vacant: size(activeIn(state.own)) === 0 &&
@@ -3882,8 +3938,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(275, host === place(x))) {
-    state.own = x.wrote(276, withFailuresCleared(state.own, name2))
+  if (x.asked(282, host === place(x))) {
+    state.own = x.wrote(283, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -3892,8 +3948,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(277, host === place(x))) {
-    state.own = x.wrote(278, withoutHistory(state.own, name2))
+  if (x.asked(284, host === place(x))) {
+    state.own = x.wrote(285, withoutHistory(state.own, name2))
   }
 }
 
@@ -3906,12 +3962,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(279, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(286, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(280, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(287, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -3924,19 +3980,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:193) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:195) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:195) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:197) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:197)
+ * (spec/cluster/controller.mu:199)
  */
 function idle(x: ControllerReading): boolean {
   const { state } = x
@@ -3950,29 +4006,29 @@ function idle(x: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:207) */
+/** The cluster properties. (spec/cluster/controller.mu:209) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:209) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:211) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:211 */
+/** spec/cluster/controller.mu:213 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
-/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:144) */
+/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:146) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
   return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:190)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:192)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -3984,9 +4040,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:311) */
+/** A host's history in the replica. (spec/cluster/controller.mu:315) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '311:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '315:58'))
 }
 
 /**
@@ -4293,6 +4349,7 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'carriesRoles', shape: { kind: 'bool' }, optional: true },
     { name: 'survivesFailedPlans', shape: { kind: 'bool' }, optional: true },
     { name: 'takesProposals', shape: { kind: 'bool' }, optional: true },
+    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     joining: () => 20000,
@@ -4302,404 +4359,417 @@ const settingsOfController: Settings<ControllerConfig> = {
     carriesRoles: () => false,
     survivesFailedPlans: () => false,
     takesProposals: () => false,
+    awaitsSaves: () => false,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 37, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 38, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 40, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 42, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'unableToPlan := {}', field: 'unableToPlan' },
-  /* 7 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 44, column: 8, text: 'not config.carriesRoles' },
-  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 44, column: 34, text: 'roles := {}', field: 'roles' },
-  /* 9 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'survived := false', field: 'survived' },
-  /* 13 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 77, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 80, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 82, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 106, column: 8, text: 'doubted != {}' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 120, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 10, text: 'n == self' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 12, text: 'n == self' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'become Acting', field: 'phase' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 155, column: 8, text: 'tracksSurvivors()' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 10, text: 'n in members' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 170, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 177, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 8, text: 'awaitingNodes' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 181, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 202, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 203, column: 8, text: 'quorum()' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 205, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 206, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 52 */ { kind: 'assign', file, line: 314, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 47, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 14, text: 'from == self' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 52, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 64, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 69, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 73, column: 8, text: 'not aborted' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 73, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 79, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'roles := roles - { node }', field: 'roles' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 88, column: 8, text: 'alive or over == {}' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 95, column: 8, text: 'node == self' },
-  /* 72 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 103, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 108, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'node == self' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'self in nodes' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 61, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 117, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 137, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 171, column: 17, text: 'n in keys(reports)' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 176, column: 8, text: 'given.hosts != before.hosts' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 177, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 42, column: 8, text: 'host in remotes' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
-  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 123 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 125 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
-  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
-  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 135 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
-  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
-  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 199 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 204 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 209 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 211 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 219 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
-  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'planned == None' },
-  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'plan.begins' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket]' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'vacant[ticket] and not done' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 250 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 258 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 364, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 270 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 369, column: 29, text: 'exposed' },
-  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 369, column: 43, text: 'Some(h) == place()' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 273 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 376, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'released := true', field: 'released' },
-  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 388, column: 8, text: 'Some(host) == place()' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 388, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 280 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 281 */ { kind: 'assign', file, line: 215, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 282 */ { kind: 'assign', file, line: 216, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 283 */ { kind: 'assign', file, line: 218, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'members := {}', field: 'members' },
-  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'members := all', field: 'members' },
-  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 51, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 8, text: 'not established' },
-  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 147, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'self in keys(reports)' },
-  /* 296 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 214, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 297 */ { kind: 'where', file, line: 225, column: 41, text: 'theirs == ring and from in members' },
-  /* 298 */ { kind: 'assign', file, line: 226, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 299 */ { kind: 'if', file, line: 227, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 300 */ { kind: 'if', file, line: 228, column: 12, text: 'members subset keys(reports)' },
-  /* 301 */ { kind: 'where', file, line: 230, column: 44, text: 'theirs == ring' },
-  /* 302 */ { kind: 'assign', file, line: 230, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 303 */ { kind: 'where', file, line: 231, column: 34, text: 'theirs == ring' },
-  /* 304 */ { kind: 'assign', file, line: 231, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 305 */ { kind: 'where', file, line: 232, column: 40, text: 'theirs == ring' },
-  /* 306 */ { kind: 'assign', file, line: 232, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 307 */ { kind: 'where', file, line: 233, column: 35, text: 'theirs == ring' },
-  /* 308 */ { kind: 'where', file, line: 234, column: 40, text: 'theirs == ring' },
-  /* 309 */ { kind: 'assign', file, line: 234, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 310 */ { kind: 'where', file, line: 235, column: 28, text: 'from in keys(reports)' },
-  /* 311 */ { kind: 'assign', file, line: 235, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 312 */ { kind: 'where', file, line: 236, column: 42, text: 'from in keys(reports)' },
-  /* 313 */ { kind: 'assign', file, line: 236, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 314 */ { kind: 'where', file, line: 241, column: 35, text: 'done and from in keys(reports)' },
-  /* 315 */ { kind: 'assign', file, line: 242, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 316 */ { kind: 'if', file, line: 243, column: 12, text: 'from in roleReports and node != from' },
-  /* 317 */ { kind: 'assign', file, line: 244, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 318 */ { kind: 'if', file, line: 246, column: 12, text: 'from == self' },
-  /* 319 */ { kind: 'assign', file, line: 246, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 320 */ { kind: 'where', file, line: 248, column: 42, text: 'theirs == ring' },
-  /* 321 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
-  /* 322 */ { kind: 'if', file, line: 249, column: 63, text: 'fencer == self' },
-  /* 323 */ { kind: 'where', file, line: 252, column: 30, text: 'from in keys(reports)' },
-  /* 324 */ { kind: 'where', file, line: 262, column: 35, text: 'done' },
-  /* 325 */ { kind: 'where', file, line: 263, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 326 */ { kind: 'assign', file, line: 264, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 327 */ { kind: 'where', file, line: 267, column: 34, text: 'done' },
-  /* 328 */ { kind: 'where', file, line: 268, column: 28, text: 'not unfencingFailed' },
-  /* 329 */ { kind: 'assign', file, line: 269, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 330 */ { kind: 'where', file, line: 273, column: 28, text: 'from in keys(reports)' },
-  /* 331 */ { kind: 'assign', file, line: 274, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 332 */ { kind: 'where', file, line: 277, column: 42, text: 'theirs == ring' },
-  /* 333 */ { kind: 'where', file, line: 278, column: 42, text: 'theirs == ring' },
-  /* 334 */ { kind: 'if', file, line: 278, column: 63, text: 'fencer == self' },
-  /* 335 */ { kind: 'where', file, line: 281, column: 30, text: 'from in keys(reports)' },
-  /* 336 */ { kind: 'if', file, line: 283, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 337 */ { kind: 'assign', file, line: 285, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 338 */ { kind: 'assign', file, line: 288, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 339 */ { kind: 'where', file, line: 290, column: 42, text: 'theirs == ring' },
-  /* 340 */ { kind: 'where', file, line: 291, column: 35, text: 'theirs == ring' },
-  /* 341 */ { kind: 'where', file, line: 293, column: 40, text: 'theirs == ring' },
-  /* 342 */ { kind: 'assign', file, line: 302, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 343 */ { kind: 'assign', file, line: 303, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 344 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 345 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 346 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 347 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 348 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 349 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 350 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 351 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 352 */ { kind: 'when', file, line: 323, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 353 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 354 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
-  /* 355 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 356 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 360 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
-  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 363 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 365 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 368 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 372 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 375 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 376 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
-  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 379 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
-  /* 381 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 382 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 383 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 384 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 385 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 386 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 387 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 388 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 390 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
-  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 38, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 40, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 42, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 44, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 5, text: 'unableToPlan := {}', field: 'unableToPlan' },
+  /* 8 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 8, text: 'not config.carriesRoles' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 34, text: 'roles := {}', field: 'roles' },
+  /* 10 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 11 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 75, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 5, text: 'survived := false', field: 'survived' },
+  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 77, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 17 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 82, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 108, column: 8, text: 'doubted != {}' },
+  /* 24 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 10, text: 'n == self' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 12, text: 'n == self' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 5, text: 'become Acting', field: 'phase' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'tracksSurvivors()' },
+  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'n in members' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 8, text: 'awaitingNodes' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 205, column: 8, text: 'quorum()' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 206, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 207, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 208, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 23, column: 8, text: 'config.awaitsSaves and not members subset companions' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 24, column: 7, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 25, column: 7, text: 'companions := members', field: 'companions' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 26, column: 7, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 29, column: 8, text: 'unsavedSighting != None and not ringNodesOf(replica.cluster) subset members' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 30, column: 7, text: 'reportAwaitsSave := true', field: 'reportAwaitsSave' },
+  /* 59 */ { kind: 'assign', file, line: 318, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 47, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 14, text: 'from == self' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 52, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 64, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 69 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 69, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 73, column: 8, text: 'not aborted' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 73, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 74 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 79, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'roles := roles - { node }', field: 'roles' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 88, column: 8, text: 'alive or over == {}' },
+  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 95, column: 8, text: 'node == self' },
+  /* 79 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 103, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 108, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'node == self' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'self in nodes' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 61, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 89 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 117, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 94 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 137, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 171, column: 17, text: 'n in keys(reports)' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 176, column: 8, text: 'given.hosts != before.hosts' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 177, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 42, column: 8, text: 'host in remotes' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
+  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
+  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
+  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 206 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
+  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 211 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
+  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 216 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 218 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 226 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
+  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'planned == None' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'plan.begins' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket]' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'vacant[ticket] and not done' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 256 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 257 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 272 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 364, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 277 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 369, column: 29, text: 'exposed' },
+  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 369, column: 43, text: 'Some(h) == place()' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 376, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'released := true', field: 'released' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 388, column: 8, text: 'Some(host) == place()' },
+  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 388, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
+  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 287 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 288 */ { kind: 'assign', file, line: 217, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 289 */ { kind: 'assign', file, line: 218, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 290 */ { kind: 'assign', file, line: 220, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
+  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 301 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'self in keys(reports)' },
+  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 305 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 37, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 38, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 309 */ { kind: 'where', file, line: 229, column: 41, text: 'theirs == ring and from in members' },
+  /* 310 */ { kind: 'assign', file, line: 230, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 311 */ { kind: 'if', file, line: 231, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 312 */ { kind: 'if', file, line: 232, column: 12, text: 'members subset keys(reports)' },
+  /* 313 */ { kind: 'where', file, line: 234, column: 44, text: 'theirs == ring' },
+  /* 314 */ { kind: 'assign', file, line: 234, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 315 */ { kind: 'where', file, line: 235, column: 34, text: 'theirs == ring' },
+  /* 316 */ { kind: 'assign', file, line: 235, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 317 */ { kind: 'where', file, line: 236, column: 40, text: 'theirs == ring' },
+  /* 318 */ { kind: 'assign', file, line: 236, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 319 */ { kind: 'where', file, line: 237, column: 35, text: 'theirs == ring' },
+  /* 320 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
+  /* 321 */ { kind: 'assign', file, line: 238, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 322 */ { kind: 'where', file, line: 239, column: 28, text: 'from in keys(reports)' },
+  /* 323 */ { kind: 'assign', file, line: 239, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 324 */ { kind: 'where', file, line: 240, column: 42, text: 'from in keys(reports)' },
+  /* 325 */ { kind: 'assign', file, line: 240, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 326 */ { kind: 'where', file, line: 245, column: 35, text: 'done and from in keys(reports)' },
+  /* 327 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 328 */ { kind: 'if', file, line: 247, column: 12, text: 'from in roleReports and node != from' },
+  /* 329 */ { kind: 'assign', file, line: 248, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 330 */ { kind: 'if', file, line: 250, column: 12, text: 'from == self' },
+  /* 331 */ { kind: 'assign', file, line: 250, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 332 */ { kind: 'where', file, line: 252, column: 42, text: 'theirs == ring' },
+  /* 333 */ { kind: 'where', file, line: 253, column: 42, text: 'theirs == ring' },
+  /* 334 */ { kind: 'if', file, line: 253, column: 63, text: 'fencer == self' },
+  /* 335 */ { kind: 'where', file, line: 256, column: 30, text: 'from in keys(reports)' },
+  /* 336 */ { kind: 'where', file, line: 266, column: 35, text: 'done' },
+  /* 337 */ { kind: 'where', file, line: 267, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 338 */ { kind: 'assign', file, line: 268, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 339 */ { kind: 'where', file, line: 271, column: 34, text: 'done' },
+  /* 340 */ { kind: 'where', file, line: 272, column: 28, text: 'not unfencingFailed' },
+  /* 341 */ { kind: 'assign', file, line: 273, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 342 */ { kind: 'where', file, line: 277, column: 28, text: 'from in keys(reports)' },
+  /* 343 */ { kind: 'assign', file, line: 278, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 344 */ { kind: 'where', file, line: 281, column: 42, text: 'theirs == ring' },
+  /* 345 */ { kind: 'where', file, line: 282, column: 42, text: 'theirs == ring' },
+  /* 346 */ { kind: 'if', file, line: 282, column: 63, text: 'fencer == self' },
+  /* 347 */ { kind: 'where', file, line: 285, column: 30, text: 'from in keys(reports)' },
+  /* 348 */ { kind: 'if', file, line: 287, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 349 */ { kind: 'assign', file, line: 289, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 350 */ { kind: 'assign', file, line: 292, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 351 */ { kind: 'where', file, line: 294, column: 42, text: 'theirs == ring' },
+  /* 352 */ { kind: 'where', file, line: 295, column: 35, text: 'theirs == ring' },
+  /* 353 */ { kind: 'where', file, line: 297, column: 40, text: 'theirs == ring' },
+  /* 354 */ { kind: 'assign', file, line: 306, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 355 */ { kind: 'assign', file, line: 307, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 364 */ { kind: 'when', file, line: 327, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 365 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 366 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
+  /* 367 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 368 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 370 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 371 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 372 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
+  /* 373 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 375 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 379 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 380 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 381 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 383 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 387 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 388 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
+  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 391 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 392 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
+  /* 393 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 397 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
+  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4783,6 +4853,9 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     },
     { name: 'held', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
+    { name: 'companions', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unsavedSighting', shape: { kind: 'option', of: { kind: 'int' } }, durable: false },
+    { name: 'reportAwaitsSave', shape: { kind: 'bool' }, durable: false, phases: ['Waiting'] },
     { name: 'time', shape: { kind: 'option', of: LocalTimeShape }, durable: false },
     { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape }, durable: false },
     { name: 'carried', shape: { kind: 'map', key: { kind: 'node' }, of: CarryoverShape }, durable: false },
@@ -4837,6 +4910,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | ResetUnproven
     | AllKnowSatellites
     | QuorumChanged
+    | SaveEnded
     | Announced
     | Finished
     | FencingOver
@@ -4863,6 +4937,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   emits: Announce
     | Execute
     | Serving
+    | AwaitSave
     | FencedAlive
     | Drain
     | FencingOrdered
@@ -4895,7 +4970,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '826fbf344d24e5f7d6fe47112fba72d29f2350e91491dc6d1f1a4936e0ac2be9',
+  hash: 'c621eb79a84f5f73a3a2a03f694e80d3391a4d2b2f7cea5a338817d8d3f57512',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -4917,6 +4992,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ResetUnprovenShape,
     AllKnowSatellitesShape,
     QuorumChangedShape,
+    SaveEndedShape,
     AnnouncedShape,
     FinishedShape,
     FencingOverShape,
@@ -4946,6 +5022,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AnnounceShape,
     ExecuteShape,
     ServingShape,
+    AwaitSaveShape,
     FencedAliveShape,
     DrainShape,
     FencingOrderedShape,

@@ -1,5 +1,6 @@
 // Written by `npm run gen` from spec/cluster/departure.mu. Do not edit.
 
+import { $delegated } from '../../src/core/delegation.ts'
 import type { NodeId } from '../../src/core/machine.ts'
 import { alter, emptySet, has, indices, keepKeys, meets, size, union } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
@@ -63,7 +64,7 @@ export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>)
   if (size(dependencies(cib)) === 0) {
     return departure
   }
-  const work = $attempt<Work_>(() => runScheduler(cib).work)
+  const work = $attempt<Work_>(() => $delegated('cluster/steps.runScheduler', runScheduler, cib).work)
   for (const t of dependencies(cib).items) {
     const names = dependents(cib, t)
     if (meets(names, unprobed) || mayHave(itemAt(cib.nodes, host, '25:40'), names)) {

@@ -2,6 +2,7 @@
 
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
+import { $delegated } from '../../src/core/delegation.ts'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
@@ -453,9 +454,12 @@ export function reviewOf(
       })
     }
     if (!same(cib.nodes, transition.work.cib.nodes)) {
-      needless = without(planned, disruptionsIn(runScheduler(cib), cluster))
+      needless = without(planned, disruptionsIn($delegated('cluster/steps.runScheduler', runScheduler, cib), cluster))
       if (size(needless) !== 0 && size(underDeadman(cib)) !== 0 && !transition.work.options.fencing) {
-        needless = without(needless, disruptionsIn(runScheduler(withoutFencing(cib)), cluster))
+        needless = without(
+          needless,
+          disruptionsIn($delegated('cluster/steps.runScheduler', runScheduler, withoutFencing(cib)), cluster),
+        )
       }
     }
   }
@@ -843,7 +847,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '56bd1846ad318c166e104dda1b6c0b0c304ea2f9137adcff06a51c4024d25621',
+  hash: '13561469263b35b0878d9cae91a4c8c586c4b5a999bbc41850edd4d30fe81ccc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '796b8e488b993750fcafd0807e0e432c3f0d5efeac6c869dd05aa83c447ff485',
+  hash: 'afa82af32915274de84e43a51ab65751217cf411e57013f8af9a009937d2619f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -477,7 +477,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '3e6e7cb6bebecefd44658faf9d5cd2f6088afb7ba5f27033a11559b18907dd57',
+  hash: 'b39b9a170e0367bbc4c94e3170f752459e22eb44df37b7d571cc51278dcc448e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '867f2be13c3982a30ec6e2b81d1564c6247cbe2845893d43ea6f621eef7ede36',
+  hash: '6fca8f9d113217ac2bd2a6b6e61d0650a8e295b003358995ee49cf4849c81d1d',
   config: settings.fields,
   phases: [],
   state: rules.state,

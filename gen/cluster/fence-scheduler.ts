@@ -215,6 +215,7 @@ export const RotationShape: RecordShape = {
 
 const retry$ = maker<Retry>('kind', 'node')
 const callTimeout$ = maker<CallTimeout>('kind', 'call')
+const freshConsent$ = maker<FreshConsent>('kind', 'node')
 const SwitchOnTimedOut$ = maker<SwitchOnTimedOut>('kind', 'call')
 const SwitchOnsInFlight$ = maker<CibWord>('kind', 'ring', 'calls')
 const Announce$ = maker<Announce>('kind', 'word')
@@ -240,6 +241,10 @@ const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers',
 export interface FenceSchedulerConfig {
   /** The pause between two rounds. */
   readonly pause: number
+  /**
+   * Whether a call is proposed again if its consent was slow. Daemons set this, because consent waits for the members' disks.
+   */
+  readonly renewsConsent: boolean
 }
 
 export interface FenceSchedulerState {
@@ -292,6 +297,10 @@ const retry = (node: NodeId): Retry => retry$({ kind: 'retry', node })
 type CallTimeout = Rec & { readonly kind: 'callTimeout'; readonly call: SwitchOn }
 const callTimeout = (call: SwitchOn): CallTimeout => callTimeout$({ kind: 'callTimeout', call })
 
+/** Runs while a consent would leave enough time to start the call. */
+type FreshConsent = Rec & { readonly kind: 'freshConsent'; readonly node: NodeId }
+const freshConsent = (node: NodeId): FreshConsent => freshConsent$({ kind: 'freshConsent', node })
+
 /** The state before `start`. */
 function fresh(): FenceSchedulerState {
   return {
@@ -343,6 +352,7 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
 /** Which handler takes an input of this name, or why none does. */
 function react(name: string): Reaction<FenceSchedulerWork> {
   return match<string, Reaction<FenceSchedulerWork>>(name)
+    .with('freshConsent', () => ignoring('only its being armed matters'))
     .with('start', () => x => onStart(x))
     .with('callTimeout', () => (x, { body }) => onCallTimeout(x, body as CallTimeout))
     .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
@@ -360,37 +370,37 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fencer/consent.mu:40 */
+/** spec/cluster/fencer/consent.mu:43 */
 function onStart(x: FenceSchedulerWork): void {
   const { state } = x
-  if (!x.asked(45, size(state.storedCalls) !== 0)) return x.refuse(45) // no call was in flight
+  if (!x.asked(47, size(state.storedCalls) !== 0)) return x.refuse(47) // no call was in flight
   inherit(x, state.storedCalls)
   publishCalls(x)
 }
 
-/** spec/cluster/fencer/consent.mu:62 */
+/** spec/cluster/fencer/consent.mu:65 */
 function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
   const { state } = x
-  state.inheritedCalls = x.wrote(46, without(state.inheritedCalls, setOf<SwitchOn>([call])))
+  state.inheritedCalls = x.wrote(48, without(state.inheritedCalls, setOf<SwitchOn>([call])))
   x.emit(SwitchOnTimedOut$({ kind: 'SwitchOnTimedOut', call }))
   publishCalls(x)
-  if (!x.asked(47, has(state.orphanedCalls, call))) return x.refuse(47) // no report has waited for this call
-  state.orphanedCalls = x.wrote(48, without(state.orphanedCalls, setOf<SwitchOn>([call])))
+  if (!x.asked(49, has(state.orphanedCalls, call))) return x.refuse(49) // no report has waited for this call
+  state.orphanedCalls = x.wrote(50, without(state.orphanedCalls, setOf<SwitchOn>([call])))
   reportEnd(x, call.node)
 }
 
 /**
  * This precedes the node's status report, and thus any fencing on the new ring.
- * (spec/cluster/fencer/consent.mu:76)
+ * (spec/cluster/fencer/consent.mu:79)
  */
 function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.fencingProtocol = x.wrote(49, protocol)
-  if (!x.asked(50, state.formed !== null)) return x.refuse(50) // there is nothing to pass on
+  state.fencingProtocol = x.wrote(51, protocol)
+  if (!x.asked(52, state.formed !== null)) return x.refuse(52) // there is nothing to pass on
   const ring = state.formed
   if (ring !== null) {
     // there is nothing to pass on
-    if (!x.asked(51, coordinates(x) && size(state.inheritedCalls) !== 0)) return x.refuse(51)
+    if (!x.asked(53, coordinates(x) && size(state.inheritedCalls) !== 0)) return x.refuse(53)
     x.emit(Announce$({
       kind: 'Announce',
       word: SwitchOnsInFlight$({ kind: 'SwitchOnsInFlight', ring, calls: state.inheritedCalls }),
@@ -398,30 +408,30 @@ function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): 
   } else {}
 }
 
-/** spec/cluster/fencer/consent.mu:81 */
+/** spec/cluster/fencer/consent.mu:84 */
 function onServing(x: FenceSchedulerWork, { quorate }: Serving): void {
   const { state } = x
-  state.ringQuorate = x.wrote(52, quorate)
-  state.newcomers = x.wrote(53, emptySet<NodeId>())
+  state.ringQuorate = x.wrote(54, quorate)
+  state.newcomers = x.wrote(55, emptySet<NodeId>())
   for (const [node, proposal] of pairs(state.proposals)) {
-    if (x.asked(54, size(proposal.awaited) === 0)) {
+    if (x.asked(56, size(proposal.awaited) === 0)) {
       propose(x, node)
     }
   }
 }
 
-/** spec/cluster/fencer/consent.mu:89 */
+/** spec/cluster/fencer/consent.mu:92 */
 function onSwitchOnWanted(x: FenceSchedulerWork, { proposal, deserted }: SwitchOnWanted): void {
   const { state } = x
   const key = proposal.node
   state.proposals = x.wrote(
-    55,
+    57,
     put(state.proposals, key, Proposal$({ call: proposal, deserted, awaited: emptySet<NodeId>() })),
   )
   propose(x, proposal.node)
 }
 
-/** spec/cluster/fencer/consent.mu:111 */
+/** spec/cluster/fencer/consent.mu:115 */
 function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff): void {
   const { state } = x
   const ring = state.formed
@@ -430,49 +440,49 @@ function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff)
   } else {}
 }
 
-/** spec/cluster/fencer/consent.mu:114 */
+/** spec/cluster/fencer/consent.mu:118 */
 function onSwitchOnFinished(x: FenceSchedulerWork, { node }: SwitchOnFinished): void {
   const { state } = x
-  if (!x.asked(56, has(state.proposed, node))) return x.refuse(56) // no member knows of a call
-  state.proposed = x.wrote(57, put(state.proposed, node, false))
+  if (!x.asked(58, has(state.proposed, node))) return x.refuse(58) // no member knows of a call
+  state.proposed = x.wrote(59, put(state.proposed, node, false))
   reportEnd(x, node)
 }
 
-/** spec/cluster/fence-scheduler.mu:65 */
+/** spec/cluster/fence-scheduler.mu:67 */
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
   suspendConsent(x, members)
-  state.formed = x.wrote(58, ring)
+  state.formed = x.wrote(60, ring)
   for (const node of keysOf(state.rotations).items) {
     x.cancel(retry(node))
   }
-  state.needed = x.wrote(59, emptyMap<NodeId, Request>())
-  state.ordered = x.wrote(60, emptyMap<NodeId, Request>())
-  state.rotations = x.wrote(61, emptyMap<NodeId, Rotation>())
-  state.rebooters = x.wrote(62, emptyMap<NodeId, NodeId>())
-  state.undelivered = x.wrote(63, emptySet<NodeId>())
-  state.joined = x.wrote(64, members)
+  state.needed = x.wrote(61, emptyMap<NodeId, Request>())
+  state.ordered = x.wrote(62, emptyMap<NodeId, Request>())
+  state.rotations = x.wrote(63, emptyMap<NodeId, Rotation>())
+  state.rebooters = x.wrote(64, emptyMap<NodeId, NodeId>())
+  state.undelivered = x.wrote(65, emptySet<NodeId>())
+  state.joined = x.wrote(66, members)
 }
 
-/** spec/cluster/fence-scheduler.mu:83 */
+/** spec/cluster/fence-scheduler.mu:85 */
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
-  state.needed = x.wrote(65, requests)
+  state.needed = x.wrote(67, requests)
   reconcile(x)
 }
 
-/** A request joins an open one whose result also answers it. (spec/cluster/fence-scheduler.mu:88) */
+/** A request joins an open one whose result also answers it. (spec/cluster/fence-scheduler.mu:90) */
 function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrdered): void {
   const { state } = x
   const open = get(state.ordered, node)
   matched: {
     if (open !== null) {
-      if (x.asked(66, coordinates(x) && open.action !== 'on')) {
-        if (x.asked(67, request.action === 'on')) {
+      if (x.asked(68, coordinates(x) && open.action !== 'on')) {
+        if (x.asked(69, request.action === 'on')) {
           x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
         }
         // the open request stands
-        if (!x.asked(68, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(68)
+        if (!x.asked(70, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(70)
         break matched
       }
     }
@@ -480,40 +490,40 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
       break matched
     }
   }
-  state.ordered = x.wrote(69, put(state.ordered, node, request))
+  state.ordered = x.wrote(71, put(state.ordered, node, request))
   reconcile(x)
 }
 
 /**
  * A satellite's return ends an operator's request, as a new ring does for a member. Otherwise a satellite that boots faster than its
- * device answers would be rebooted for ever. (spec/cluster/fence-scheduler.mu:98)
+ * device answers would be rebooted for ever. (spec/cluster/fence-scheduler.mu:100)
  */
 function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   const { state } = x
-  if (x.asked(70, has(keysOf(state.ordered), node))) {
+  if (x.asked(72, has(keysOf(state.ordered), node))) {
     endOrder(x, node)
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:154 */
+/** spec/cluster/fence-scheduler.mu:156 */
 function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
   takeTurn(x, node, 0)
 }
 
-/** spec/cluster/fence-scheduler.mu:156 */
+/** spec/cluster/fence-scheduler.mu:158 */
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
   const { self, state } = x
-  if (x.asked(71, done2 && action !== 'on')) {
-    state.undelivered = x.wrote(72, union(state.undelivered, setOf<NodeId>([node])))
+  if (x.asked(73, done2 && action !== 'on')) {
+    state.undelivered = x.wrote(74, union(state.undelivered, setOf<NodeId>([node])))
   }
-  if (x.asked(73, action !== 'on')) {
+  if (x.asked(75, action !== 'on')) {
     x.emit(Announce$({ kind: 'Announce', word: Fenced$({ kind: 'Fenced', node, done: done2, succeeded }) }))
   } else {
     const ring = state.formed
     matched: {
       if (ring !== null) {
         if (x.asked(
-          74,
+          76,
           !done2 && coordinates(x) && has(state.rotations, node) && size(remaining(x, node, self, succeeded)) !== 0,
         )) {
           x.emit(Announce$({
@@ -531,14 +541,14 @@ function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succe
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:171 */
+/** spec/cluster/fence-scheduler.mu:173 */
 function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(75, done2 && from2 === self)) {
-        state.undelivered = x.wrote(76, without(state.undelivered, setOf<NodeId>([node])))
+      if (x.asked(77, done2 && from2 === self)) {
+        state.undelivered = x.wrote(78, without(state.undelivered, setOf<NodeId>([node])))
         break matched
       }
     }
@@ -549,7 +559,7 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched2: {
     if (msg.kind === 'Fenced') {
       const { node: node2, done: done3, succeeded } = msg
-      if (x.asked(77, done3)) {
+      if (x.asked(79, done3)) {
         x.emit(FencedBy$({ kind: 'FencedBy', fencer: from2, node: node2, succeeded }))
         break matched2
       }
@@ -561,52 +571,52 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched3: {
     if (msg.kind === 'Fenced') {
       const { node: node3, done: done4 } = msg
-      if (x.asked(78, !done4 && isUnfencing(x, node3))) {
+      if (x.asked(80, !done4 && isUnfencing(x, node3))) {
         x.ignore('the request was withdrawn')
         break matched3
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node4, done: done5, succeeded: succeeded2 } = msg
-      if (x.asked(79, !done5)) {
+      if (x.asked(81, !done5)) {
         passOn(x, node4, from2, isUndone(x, node4) ? emptySet<Call>() : succeeded2)
         break matched3
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node5 } = msg
-      if (x.asked(80, has(keysOf(state.ordered), node5))) {
-        state.needed = x.wrote(81, dropKeys(state.needed, setOf<NodeId>([node5])))
+      if (x.asked(82, has(keysOf(state.ordered), node5))) {
+        state.needed = x.wrote(83, dropKeys(state.needed, setOf<NodeId>([node5])))
         endOrder(x, node5)
         break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node6, done: done6 } = msg
-      if (x.asked(82, !done6)) {
+      if (x.asked(84, !done6)) {
         passOn(x, node6, from2, emptySet<Call>())
         break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node7 } = msg
-      if (x.asked(83, has(state.ordered, node7) && isUnfencing(x, node7))) {
-        state.needed = x.wrote(84, dropKeys(state.needed, setOf<NodeId>([node7])))
+      if (x.asked(85, has(state.ordered, node7) && isUnfencing(x, node7))) {
+        state.needed = x.wrote(86, dropKeys(state.needed, setOf<NodeId>([node7])))
         endOrder(x, node7)
         break matched3
       }
     }
     if (msg.kind === 'UnfencingPassed') {
       const { ring, node: node8, succeeded: succeeded3 } = msg
-      if (x.asked(85, same(ring, state.formed) && isUnfencing(x, node8))) {
+      if (x.asked(87, same(ring, state.formed) && isUnfencing(x, node8))) {
         state.rotations = x.wrote(
-          86,
+          88,
           put(
             state.rotations,
             node8,
-            alter(valueAt(state.rotations, node8, '191:9'), {
+            alter(valueAt(state.rotations, node8, '193:9'), {
               tried: union(
-                valueAt(state.rotations, node8, '191:40').tried ?? emptySet<NodeId>(),
+                valueAt(state.rotations, node8, '193:40').tried ?? emptySet<NodeId>(),
                 setOf<NodeId>([from2]),
               ),
             }),
@@ -618,11 +628,11 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
     }
     if (msg.kind === 'Brings') {
       const { ring: ring2, report } = msg
-      if (x.asked(87, same(ring2, state.formed))) {
+      if (x.asked(89, same(ring2, state.formed))) {
         x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
-        state.incarnations = x.wrote(88, put(state.incarnations, from2, report.since))
+        state.incarnations = x.wrote(90, put(state.incarnations, from2, report.since))
         state.rebooters = x.wrote(
-          89,
+          91,
           merge(
             state.rebooters,
             mapOf<NodeId, NodeId>(keysOf(report.rebooting).items.map(target => [target, from2] as const)),
@@ -638,7 +648,7 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   }
 }
 
-/** spec/cluster/fencer/consent.mu:46 */
+/** spec/cluster/fencer/consent.mu:49 */
 function suspendConsent(x: FenceSchedulerWork, members: SortedSet<NodeId>): void {
   const { state } = x
   state.ringQuorate = x.wrote(0, null)
@@ -653,7 +663,7 @@ function suspendConsent(x: FenceSchedulerWork, members: SortedSet<NodeId>): void
       put(
         state.proposals,
         node,
-        alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:52:7'), { awaited: emptySet<NodeId>() }),
+        alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:55:7'), { awaited: emptySet<NodeId>() }),
       ),
     )
     if (x.asked(5, !subset(without(state.joined, setOf<NodeId>([node])), members))) {
@@ -662,14 +672,14 @@ function suspendConsent(x: FenceSchedulerWork, members: SortedSet<NodeId>): void
         put(
           state.proposals,
           node,
-          alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:53:49'), { deserted: true }),
+          alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:56:49'), { deserted: true }),
         ),
       )
     }
   }
 }
 
-/** The margin allows for the drift of the clocks. (spec/cluster/fencer/consent.mu:57) */
+/** The margin allows for the drift of the clocks. (spec/cluster/fencer/consent.mu:60) */
 function inherit(x: FenceSchedulerWork, calls: SortedSet<SwitchOn>): void {
   const { self, state } = x
   state.inheritedCalls = x.wrote(7, union(state.inheritedCalls, calls))
@@ -684,22 +694,22 @@ function inherit(x: FenceSchedulerWork, calls: SortedSet<SwitchOn>): void {
         div(
           int(
             int(
-              consentLasts + int(call.timeout * 1, 'spec/cluster/fencer/consent.mu:60:67'),
-              'spec/cluster/fencer/consent.mu:60:52',
+              consentLasts + int(call.timeout * 1, 'spec/cluster/fencer/consent.mu:63:67'),
+              'spec/cluster/fencer/consent.mu:63:52',
             ) *
               11,
-            'spec/cluster/fencer/consent.mu:60:51',
+            'spec/cluster/fencer/consent.mu:63:51',
           ),
           10,
-          'spec/cluster/fencer/consent.mu:60:51',
+          'spec/cluster/fencer/consent.mu:63:51',
         ),
-        'spec/cluster/fencer/consent.mu:60:25',
+        'spec/cluster/fencer/consent.mu:63:25',
       ),
     )
   }
 }
 
-/** spec/cluster/fencer/consent.mu:70 */
+/** spec/cluster/fencer/consent.mu:73 */
 function publishCalls(x: FenceSchedulerWork): void {
   const { state } = x
   state.storedCalls = x.wrote(9, union(state.currentCalls, state.inheritedCalls))
@@ -708,16 +718,16 @@ function publishCalls(x: FenceSchedulerWork): void {
 
 /**
  * A minority cannot speak for the nodes that may fence. It is enough, though, that only the target has left: its reboot may have cost
- * the quorum. (spec/cluster/fencer/consent.mu:95)
+ * the quorum. (spec/cluster/fencer/consent.mu:98)
  */
 function propose(x: FenceSchedulerWork, node: NodeId): void {
-  const { state } = x
+  const { config, state } = x
   x.emit(ConsentAsked$({ kind: 'ConsentAsked', node }))
   if (x.asked(10, !coordinates(x))) {
     decide(x, node, true)
   } else if (x.asked(
     11,
-    state.ringQuorate === false && valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:99:46').deserted,
+    state.ringQuorate === false && valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:102:46').deserted,
   )) {
     decide(x, node, false)
   } else {
@@ -730,16 +740,25 @@ function propose(x: FenceSchedulerWork, node: NodeId): void {
             put(
               state.proposals,
               node,
-              alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:102:7'), { awaited: state.joined }),
+              alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:105:7'), { awaited: state.joined }),
             ),
           )
           state.proposed = x.wrote(14, put(state.proposed, node, true))
+          if (x.asked(15, config.renewsConsent)) {
+            x.arm(
+              freshConsent(node),
+              delay(
+                div(consentLasts, 2, 'spec/cluster/fencer/consent.mu:40:36'),
+                'spec/cluster/fencer/consent.mu:107:33',
+              ),
+            )
+          }
           x.emit(Announce$({
             kind: 'Announce',
             word: SwitchOnProposed$({
               kind: 'SwitchOnProposed',
               ring,
-              call: valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:104:55').call,
+              call: valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:108:55').call,
             }),
           }))
           break matched
@@ -752,42 +771,42 @@ function propose(x: FenceSchedulerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/fencer/consent.mu:107 */
+/** spec/cluster/fencer/consent.mu:111 */
 function decide(x: FenceSchedulerWork, node: NodeId, allowed: boolean): void {
   const { state } = x
-  state.proposals = x.wrote(15, dropKeys(state.proposals, setOf<NodeId>([node])))
+  state.proposals = x.wrote(16, dropKeys(state.proposals, setOf<NodeId>([node])))
   x.emit(SwitchOnDecided$({ kind: 'SwitchOnDecided', node, allowed }))
 }
 
 /**
  * The report covers all calls of this node for the target, including those of its earlier daemons.
- * (spec/cluster/fencer/consent.mu:120)
+ * (spec/cluster/fencer/consent.mu:124)
  */
 function reportEnd(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
   // this daemon has not finished any calls
-  if (!x.asked(16, coordinates(x) && get(state.proposed, node) === false)) return
+  if (!x.asked(17, coordinates(x) && get(state.proposed, node) === false)) return
   // the call of an earlier daemon may still be in flight
-  if (!x.asked(17, !state.orphanedCalls.items.some(c => c.node === node))) return
+  if (!x.asked(18, !state.orphanedCalls.items.some(c => c.node === node))) return
   x.emit(Announce$({ kind: 'Announce', word: SwitchOnEnded$({ kind: 'SwitchOnEnded', node }) }))
 }
 
-/** spec/cluster/fencer/consent.mu:126 */
+/** spec/cluster/fencer/consent.mu:130 */
 function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'SwitchOnProposed') {
       const { ring, call } = msg
-      if (x.asked(18, same(ring, state.formed))) {
-        state.currentCalls = x.wrote(19, union(state.currentCalls, setOf<SwitchOn>([call])))
-        if (x.asked(20, isUndone(x, call.node))) {
+      if (x.asked(19, same(ring, state.formed))) {
+        state.currentCalls = x.wrote(20, union(state.currentCalls, setOf<SwitchOn>([call])))
+        if (x.asked(21, isUndone(x, call.node))) {
           const key = call.node
           state.rotations = x.wrote(
-            21,
+            22,
             put(
               state.rotations,
               key,
-              alter(valueAt(state.rotations, key, 'spec/cluster/fencer/consent.mu:130:34'), {
+              alter(valueAt(state.rotations, key, 'spec/cluster/fencer/consent.mu:134:34'), {
                 succeeded: emptySet<Call>(),
               }),
             ),
@@ -800,14 +819,14 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
     }
     if (msg.kind === 'SwitchOnConsent') {
       const { ring: ring2, call: own } = msg
-      if (x.asked(22, same(ring2, state.formed) && own.fencer === self && has(state.proposals, own.node))) {
+      if (x.asked(23, same(ring2, state.formed) && own.fencer === self && has(state.proposals, own.node))) {
         count(x, own.node, from2)
         break matched
       }
     }
     if (msg.kind === 'SwitchOnsInFlight') {
       const { ring: ring3, calls } = msg
-      if (x.asked(23, same(ring3, state.formed))) {
+      if (x.asked(24, same(ring3, state.formed))) {
         inherit(x, has(state.newcomers, from2) ? calls : without(calls, state.inheritedCalls))
         publishCalls(x)
         for (const node of setOf<NodeId>(calls.items.filter(c => c.fencer === self).map(c => c.node)).items) {
@@ -825,9 +844,9 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
       for (const call2 of ended.items) {
         x.cancel(callTimeout(call2))
       }
-      state.currentCalls = x.wrote(24, without(state.currentCalls, ended))
-      state.inheritedCalls = x.wrote(25, without(state.inheritedCalls, ended))
-      state.orphanedCalls = x.wrote(26, without(state.orphanedCalls, ended))
+      state.currentCalls = x.wrote(25, without(state.currentCalls, ended))
+      state.inheritedCalls = x.wrote(26, without(state.inheritedCalls, ended))
+      state.orphanedCalls = x.wrote(27, without(state.orphanedCalls, ended))
       publishCalls(x)
       break matched
     }
@@ -838,66 +857,70 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
   }
 }
 
-/** spec/cluster/fencer/consent.mu:155 */
+/** spec/cluster/fencer/consent.mu:159 */
 function count(x: FenceSchedulerWork, node: NodeId, from2: NodeId): void {
-  const { state } = x
+  const { config, state } = x
   state.proposals = x.wrote(
-    27,
+    28,
     put(
       state.proposals,
       node,
-      alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:156:5'), {
+      alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:160:5'), {
         awaited: without(
-          valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:156:32').awaited,
+          valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:160:32').awaited,
           setOf<NodeId>([from2]),
         ),
       }),
     ),
   )
-  if (x.asked(28, size(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:157:8').awaited) === 0)) {
+  // other members have yet to consent
+  if (!x.asked(29, size(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:161:10').awaited) === 0)) return
+  if (x.asked(30, config.renewsConsent && !has(state.armed, freshConsent(node)))) {
+    propose(x, node)
+  } else {
     decide(x, node, true)
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:101 */
+/** spec/cluster/fence-scheduler.mu:103 */
 function endOrder(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
-  state.ordered = x.wrote(29, dropKeys(state.ordered, setOf<NodeId>([node])))
+  state.ordered = x.wrote(31, dropKeys(state.ordered, setOf<NodeId>([node])))
   reconcile(x)
 }
 
-/** Starts and withdraws rotations so that they match the requests. (spec/cluster/fence-scheduler.mu:107) */
+/** Starts and withdraws rotations so that they match the requests. (spec/cluster/fence-scheduler.mu:109) */
 function reconcile(x: FenceSchedulerWork): void {
   const { state } = x
   for (const [node, request] of pairs(keepKeys(state.ordered, keysOf(state.needed)))) {
     if (x.asked(
-      30,
-      request.action === 'on' && valueAt(state.needed, node, '109:37').action !== 'on' && coordinates(x),
+      32,
+      request.action === 'on' && valueAt(state.needed, node, '111:37').action !== 'on' && coordinates(x),
     )) {
-      state.ordered = x.wrote(31, dropKeys(state.ordered, setOf<NodeId>([node])))
+      state.ordered = x.wrote(33, dropKeys(state.ordered, setOf<NodeId>([node])))
       x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
     }
   }
   const requests = merge(state.needed, state.ordered)
   for (const [node2, rotation] of pairs(state.rotations)) {
     if (x.asked(
-      32,
-      !has(keysOf(requests), node2) || valueAt(requests, node2, '116:40').action !== rotation.request.action,
+      34,
+      !has(keysOf(requests), node2) || valueAt(requests, node2, '118:40').action !== rotation.request.action,
     )) {
-      state.rotations = x.wrote(33, dropKeys(state.rotations, setOf<NodeId>([node2])))
+      state.rotations = x.wrote(35, dropKeys(state.rotations, setOf<NodeId>([node2])))
       x.cancel(retry(node2))
       x.emit(FencingWithdrawn$({ kind: 'FencingWithdrawn', node: node2 }))
     }
   }
   for (const [node3, request2] of pairs(requests)) {
-    if (x.asked(34, has(keysOf(state.rotations), node3))) {
+    if (x.asked(36, has(keysOf(state.rotations), node3))) {
       state.rotations = x.wrote(
-        35,
-        put(state.rotations, node3, alter(valueAt(state.rotations, node3, '124:9'), { request: request2 })),
+        37,
+        put(state.rotations, node3, alter(valueAt(state.rotations, node3, '126:9'), { request: request2 })),
       )
     } else {
       state.rotations = x.wrote(
-        36,
+        38,
         put(
           state.rotations,
           node3,
@@ -915,13 +938,13 @@ function reconcile(x: FenceSchedulerWork): void {
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:137 */
+/** spec/cluster/fence-scheduler.mu:139 */
 function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   const { self, state } = x
-  const rotation = valueAt(state.rotations, node, '138:20')
-  if (!x.asked(37, itemAt(rotation.fencers, 0, '139:10') === self)) return // another member has its turn
+  const rotation = valueAt(state.rotations, node, '140:20')
+  if (!x.asked(39, itemAt(rotation.fencers, 0, '141:10') === self)) return // another member has its turn
   // the target has just been fenced, and that result will end the request
-  if (!x.asked(38, !has(state.undelivered, node))) return
+  if (!x.asked(40, !has(state.undelivered, node))) return
   const othersTried: boolean | null = (rotation.request.action === 'on' && coordinates(x)
     ? subset(without(state.joined, setOf<NodeId>([self])), rotation.tried ?? emptySet<NodeId>())
     : null) as boolean | null
@@ -932,21 +955,21 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   }))
 }
 
-/** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:211) */
+/** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:213) */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
   // the request was withdrawn
   if (!x.asked(
-    39,
+    41,
     has(keysOf(state.rotations), node) &&
-      itemAt(valueAt(state.rotations, node, '212:38').fencers, 0, '212:38') === from2,
+      itemAt(valueAt(state.rotations, node, '214:38').fencers, 0, '214:38') === from2,
   )) return
-  const rotation = valueAt(state.rotations, node, '213:20')
+  const rotation = valueAt(state.rotations, node, '215:20')
   const all = fencersOf(x, node, rotation.request.action)
   const rest = remaining(x, node, from2, succeeded)
-  if (x.asked(40, size(rest) === 0)) {
+  if (x.asked(42, size(rest) === 0)) {
     state.rotations = x.wrote(
-      41,
+      43,
       put(
         state.rotations,
         node,
@@ -955,15 +978,15 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
     )
     const pause: number = has(keysOf(state.needed), node) ? config.pause : 0
     x.emit(FencingFailed$({ kind: 'FencingFailed', node, action: rotation.request.action, fencers: all, retry: pause }))
-    if (x.asked(42, itemAt(all, 0, '220:10') === self)) {
+    if (x.asked(44, itemAt(all, 0, '222:10') === self)) {
       x.arm(retry(node), config.pause)
     }
-    if (x.asked(43, has(keysOf(state.ordered), node))) {
+    if (x.asked(45, has(keysOf(state.ordered), node))) {
       endOrder(x, node)
     }
   } else {
     state.rotations = x.wrote(
-      44,
+      46,
       put(state.rotations, node, alter(rotation, { fencers: rest, succeeded: union(rotation.succeeded, succeeded) })),
     )
     takeTurn(x, node, 0)
@@ -972,15 +995,15 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 
 /**
  * Whether a call of `on` may undo the calls with which members have begun to fence the node.
- * (spec/cluster/fencer/consent.mu:161)
+ * (spec/cluster/fencer/consent.mu:171)
  */
 function isUndone({ state }: FenceSchedulerReading, node: NodeId): boolean {
   return has(state.rotations, node) &&
-    valueAt(state.rotations, node, 'spec/cluster/fencer/consent.mu:162:27').request.action !== 'on' &&
+    valueAt(state.rotations, node, 'spec/cluster/fencer/consent.mu:172:27').request.action !== 'on' &&
     state.currentCalls.items.some(c => c.node === node)
 }
 
-/** spec/cluster/fence-scheduler.mu:63 */
+/** spec/cluster/fence-scheduler.mu:65 */
 function coordinates({ state }: FenceSchedulerReading): boolean {
   return state.fencingProtocol >= unfencingProtocol
 }
@@ -988,7 +1011,7 @@ function coordinates({ state }: FenceSchedulerReading): boolean {
 /**
  * The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
  * member is the first to try its own unfencing. A member that is already rebooting the target comes first.
- * (spec/cluster/fence-scheduler.mu:79)
+ * (spec/cluster/fence-scheduler.mu:81)
  */
 function fencersOf(x: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
   const { state } = x
@@ -1000,128 +1023,132 @@ function fencersOf(x: FenceSchedulerReading, node: NodeId, action: string): List
     : new List<NodeId>(sortBy(state.joined.items, n2 => [n2 === node, get(state.rebooters, node) !== n2, n2]))
 }
 
-/** spec/cluster/fence-scheduler.mu:202 */
+/** spec/cluster/fence-scheduler.mu:204 */
 function isUnfencing(x: FenceSchedulerReading, node: NodeId): boolean {
   const { state } = x
   return coordinates(x) &&
     has(state.rotations, node) &&
-    valueAt(state.rotations, node, '202:78').request.action === 'on'
+    valueAt(state.rotations, node, '204:78').request.action === 'on'
 }
 
 /**
  * The members still to try after a failure. If that attempt got further in a level, members that failed at an earlier device of it may
- * now be able to complete it. (spec/cluster/fence-scheduler.mu:206)
+ * now be able to complete it. (spec/cluster/fence-scheduler.mu:208)
  */
 function remaining(x: FenceSchedulerReading, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): List<NodeId> {
   const { state } = x
-  return subset(succeeded, valueAt(state.rotations, node, '207:25').succeeded)
-    ? drop(valueAt(state.rotations, node, '207:61').fencers, 1)
+  return subset(succeeded, valueAt(state.rotations, node, '209:25').succeeded)
+    ? drop(valueAt(state.rotations, node, '209:61').fencers, 1)
     : new List<NodeId>(
-        fencersOf(x, node, valueAt(state.rotations, node, '208:38').request.action).items.filter(n => n !== from2),
+        fencersOf(x, node, valueAt(state.rotations, node, '210:38').request.action).items.filter(n => n !== from2),
       )
 }
 
 const settings: Settings<FenceSchedulerConfig> = {
   fields: [
     { name: 'pause', shape: { kind: 'duration' }, optional: true },
+    { name: 'renewsConsent', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     pause: () => 10000,
+    renewsConsent: () => false,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 47, column: 5, text: 'ringQuorate := None', field: 'ringQuorate' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 49, column: 5, text: 'currentCalls := {}', field: 'currentCalls' },
-  /* 2 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 50, column: 8, text: 'inheritedCalls != {}' },
-  /* 3 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 50, column: 31, text: 'newcomers := newcomers + (members - joined)', field: 'newcomers' },
-  /* 4 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 52, column: 7, text: 'proposals[node].awaited := {}', field: 'proposals' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 53, column: 10, text: 'not joined - { node } subset members' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 53, column: 49, text: 'proposals[node].deserted := true', field: 'proposals' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 58, column: 5, text: 'inheritedCalls := inheritedCalls + calls', field: 'inheritedCalls' },
-  /* 8 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 59, column: 5, text: 'orphanedCalls := orphanedCalls + { c for c in calls where c.fencer == self and c.node not in proposed }', field: 'orphanedCalls' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 71, column: 5, text: 'storedCalls := currentCalls + inheritedCalls', field: 'storedCalls' },
-  /* 10 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 97, column: 8, text: 'not coordinates()' },
-  /* 11 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 99, column: 15, text: 'ringQuorate == Some(false) and proposals[node].deserted' },
-  /* 12 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 101, column: 40, text: 'ringQuorate != None' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 7, text: 'proposals[node].awaited := joined', field: 'proposals' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 103, column: 7, text: 'proposed[node] := true', field: 'proposed' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 108, column: 5, text: 'proposals := proposals - { node }', field: 'proposals' },
-  /* 16 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 121, column: 10, text: 'coordinates() and get(proposed, node) == Some(false)', reason: 'this daemon has not finished any calls' },
-  /* 17 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 122, column: 10, text: 'no c in orphanedCalls: c.node == node', reason: 'the call of an earlier daemon may still be in flight' },
-  /* 18 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 128, column: 42, text: 'Some(ring) == formed' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 129, column: 9, text: 'currentCalls := currentCalls + { call }', field: 'currentCalls' },
-  /* 20 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 130, column: 12, text: 'isUndone(call.node)' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 130, column: 34, text: 'rotations[call.node].succeeded := {}', field: 'rotations' },
-  /* 22 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 134, column: 40, text: 'Some(ring) == formed and own.fencer == self and own.node in proposals' },
-  /* 23 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 138, column: 44, text: 'Some(ring) == formed' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 147, column: 9, text: 'currentCalls := currentCalls - ended', field: 'currentCalls' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 148, column: 9, text: 'inheritedCalls := inheritedCalls - ended', field: 'inheritedCalls' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 149, column: 9, text: 'orphanedCalls := orphanedCalls - ended', field: 'orphanedCalls' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 156, column: 5, text: 'proposals[node].awaited := proposals[node].awaited - { from }', field: 'proposals' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 157, column: 8, text: 'proposals[node].awaited == {}' },
-  /* 29 */ { kind: 'assign', file, line: 102, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 30 */ { kind: 'if', file, line: 109, column: 10, text: 'request.action == "on" and needed[node].action != "on" and coordinates()' },
-  /* 31 */ { kind: 'assign', file, line: 110, column: 9, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 32 */ { kind: 'if', file, line: 116, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
-  /* 33 */ { kind: 'assign', file, line: 117, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
-  /* 34 */ { kind: 'if', file, line: 123, column: 10, text: 'node in keys(rotations)' },
-  /* 35 */ { kind: 'assign', file, line: 124, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
-  /* 36 */ { kind: 'assign', file, line: 126, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
-  /* 37 */ { kind: 'when', file, line: 139, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 38 */ { kind: 'when', file, line: 140, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
-  /* 39 */ { kind: 'when', file, line: 212, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
-  /* 40 */ { kind: 'if', file, line: 216, column: 8, text: 'rest == []' },
-  /* 41 */ { kind: 'assign', file, line: 217, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
-  /* 42 */ { kind: 'if', file, line: 220, column: 10, text: 'all[0] == self' },
-  /* 43 */ { kind: 'if', file, line: 221, column: 10, text: 'node in keys(ordered)' },
-  /* 44 */ { kind: 'assign', file, line: 223, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 45 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 41, column: 10, text: 'storedCalls != {}', reason: 'no call was in flight' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 63, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
-  /* 47 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 66, column: 10, text: 'call in orphanedCalls', reason: 'no report has waited for this call' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 67, column: 5, text: 'orphanedCalls := orphanedCalls - { call }', field: 'orphanedCalls' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 77, column: 5, text: 'fencingProtocol := protocol', field: 'fencingProtocol' },
-  /* 50 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 78, column: 10, text: 'formed is Some(ring) and coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
-  /* 51 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 78, column: 35, text: 'coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 82, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 83, column: 5, text: 'newcomers := {}', field: 'newcomers' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 85, column: 10, text: 'proposal.awaited == {}' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 90, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
-  /* 56 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 115, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 116, column: 5, text: 'proposed[node] := false', field: 'proposed' },
-  /* 58 */ { kind: 'assign', file, line: 67, column: 5, text: 'formed := Some(ring)', field: 'formed' },
-  /* 59 */ { kind: 'assign', file, line: 69, column: 5, text: 'needed := {}', field: 'needed' },
-  /* 60 */ { kind: 'assign', file, line: 70, column: 5, text: 'ordered := {}', field: 'ordered' },
-  /* 61 */ { kind: 'assign', file, line: 71, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 62 */ { kind: 'assign', file, line: 72, column: 5, text: 'rebooters := {}', field: 'rebooters' },
-  /* 63 */ { kind: 'assign', file, line: 73, column: 5, text: 'undelivered := {}', field: 'undelivered' },
-  /* 64 */ { kind: 'assign', file, line: 74, column: 5, text: 'joined := members', field: 'joined' },
-  /* 65 */ { kind: 'assign', file, line: 84, column: 5, text: 'needed := requests', field: 'needed' },
-  /* 66 */ { kind: 'where', file, line: 89, column: 45, text: 'coordinates() and open.action != "on"' },
-  /* 67 */ { kind: 'if', file, line: 90, column: 10, text: 'request.action == "on"' },
-  /* 68 */ { kind: 'when', file, line: 91, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
-  /* 69 */ { kind: 'assign', file, line: 93, column: 5, text: 'ordered[node] := request', field: 'ordered' },
-  /* 70 */ { kind: 'if', file, line: 99, column: 8, text: 'node in keys(ordered)' },
-  /* 71 */ { kind: 'if', file, line: 157, column: 8, text: 'done and action != "on"' },
-  /* 72 */ { kind: 'assign', file, line: 157, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
-  /* 73 */ { kind: 'if', file, line: 158, column: 8, text: 'action != "on"' },
-  /* 74 */ { kind: 'where', file, line: 161, column: 11, text: 'not done and coordinates() and node in rotations and remaining(node, self, succeeded) != []' },
-  /* 75 */ { kind: 'where', file, line: 172, column: 41, text: 'done and from == self' },
-  /* 76 */ { kind: 'assign', file, line: 173, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
-  /* 77 */ { kind: 'where', file, line: 175, column: 49, text: 'done' },
-  /* 78 */ { kind: 'where', file, line: 179, column: 35, text: 'not done and isUnfencing(node)' },
-  /* 79 */ { kind: 'where', file, line: 180, column: 43, text: 'not done' },
-  /* 80 */ { kind: 'where', file, line: 181, column: 32, text: 'node in keys(ordered)' },
-  /* 81 */ { kind: 'assign', file, line: 182, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 82 */ { kind: 'where', file, line: 185, column: 34, text: 'not done' },
-  /* 83 */ { kind: 'where', file, line: 186, column: 31, text: 'node in ordered and isUnfencing(node)' },
-  /* 84 */ { kind: 'assign', file, line: 187, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 85 */ { kind: 'where', file, line: 190, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
-  /* 86 */ { kind: 'assign', file, line: 191, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
-  /* 87 */ { kind: 'where', file, line: 194, column: 39, text: 'Some(ring) == formed' },
-  /* 88 */ { kind: 'assign', file, line: 196, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
-  /* 89 */ { kind: 'assign', file, line: 197, column: 9, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 50, column: 5, text: 'ringQuorate := None', field: 'ringQuorate' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 52, column: 5, text: 'currentCalls := {}', field: 'currentCalls' },
+  /* 2 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 53, column: 8, text: 'inheritedCalls != {}' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 53, column: 31, text: 'newcomers := newcomers + (members - joined)', field: 'newcomers' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 55, column: 7, text: 'proposals[node].awaited := {}', field: 'proposals' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 56, column: 10, text: 'not joined - { node } subset members' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 56, column: 49, text: 'proposals[node].deserted := true', field: 'proposals' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 61, column: 5, text: 'inheritedCalls := inheritedCalls + calls', field: 'inheritedCalls' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 62, column: 5, text: 'orphanedCalls := orphanedCalls + { c for c in calls where c.fencer == self and c.node not in proposed }', field: 'orphanedCalls' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 74, column: 5, text: 'storedCalls := currentCalls + inheritedCalls', field: 'storedCalls' },
+  /* 10 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 100, column: 8, text: 'not coordinates()' },
+  /* 11 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 15, text: 'ringQuorate == Some(false) and proposals[node].deserted' },
+  /* 12 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 104, column: 40, text: 'ringQuorate != None' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 105, column: 7, text: 'proposals[node].awaited := joined', field: 'proposals' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 106, column: 7, text: 'proposed[node] := true', field: 'proposed' },
+  /* 15 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 107, column: 10, text: 'config.renewsConsent' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 112, column: 5, text: 'proposals := proposals - { node }', field: 'proposals' },
+  /* 17 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 125, column: 10, text: 'coordinates() and get(proposed, node) == Some(false)', reason: 'this daemon has not finished any calls' },
+  /* 18 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 126, column: 10, text: 'no c in orphanedCalls: c.node == node', reason: 'the call of an earlier daemon may still be in flight' },
+  /* 19 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 132, column: 42, text: 'Some(ring) == formed' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 133, column: 9, text: 'currentCalls := currentCalls + { call }', field: 'currentCalls' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 134, column: 12, text: 'isUndone(call.node)' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 134, column: 34, text: 'rotations[call.node].succeeded := {}', field: 'rotations' },
+  /* 23 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 138, column: 40, text: 'Some(ring) == formed and own.fencer == self and own.node in proposals' },
+  /* 24 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 142, column: 44, text: 'Some(ring) == formed' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 151, column: 9, text: 'currentCalls := currentCalls - ended', field: 'currentCalls' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 152, column: 9, text: 'inheritedCalls := inheritedCalls - ended', field: 'inheritedCalls' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 153, column: 9, text: 'orphanedCalls := orphanedCalls - ended', field: 'orphanedCalls' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 160, column: 5, text: 'proposals[node].awaited := proposals[node].awaited - { from }', field: 'proposals' },
+  /* 29 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 161, column: 10, text: 'proposals[node].awaited == {}', reason: 'other members have yet to consent' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 163, column: 8, text: 'config.renewsConsent and not armed(freshConsent(node))' },
+  /* 31 */ { kind: 'assign', file, line: 104, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 32 */ { kind: 'if', file, line: 111, column: 10, text: 'request.action == "on" and needed[node].action != "on" and coordinates()' },
+  /* 33 */ { kind: 'assign', file, line: 112, column: 9, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 34 */ { kind: 'if', file, line: 118, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 35 */ { kind: 'assign', file, line: 119, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 36 */ { kind: 'if', file, line: 125, column: 10, text: 'node in keys(rotations)' },
+  /* 37 */ { kind: 'assign', file, line: 126, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 38 */ { kind: 'assign', file, line: 128, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 39 */ { kind: 'when', file, line: 141, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 40 */ { kind: 'when', file, line: 142, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
+  /* 41 */ { kind: 'when', file, line: 214, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
+  /* 42 */ { kind: 'if', file, line: 218, column: 8, text: 'rest == []' },
+  /* 43 */ { kind: 'assign', file, line: 219, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
+  /* 44 */ { kind: 'if', file, line: 222, column: 10, text: 'all[0] == self' },
+  /* 45 */ { kind: 'if', file, line: 223, column: 10, text: 'node in keys(ordered)' },
+  /* 46 */ { kind: 'assign', file, line: 225, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 47 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 44, column: 10, text: 'storedCalls != {}', reason: 'no call was in flight' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 66, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
+  /* 49 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 69, column: 10, text: 'call in orphanedCalls', reason: 'no report has waited for this call' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 70, column: 5, text: 'orphanedCalls := orphanedCalls - { call }', field: 'orphanedCalls' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 80, column: 5, text: 'fencingProtocol := protocol', field: 'fencingProtocol' },
+  /* 52 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 10, text: 'formed is Some(ring) and coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 53 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 35, text: 'coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 85, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 86, column: 5, text: 'newcomers := {}', field: 'newcomers' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 88, column: 10, text: 'proposal.awaited == {}' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 93, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 119, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 120, column: 5, text: 'proposed[node] := false', field: 'proposed' },
+  /* 60 */ { kind: 'assign', file, line: 69, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 61 */ { kind: 'assign', file, line: 71, column: 5, text: 'needed := {}', field: 'needed' },
+  /* 62 */ { kind: 'assign', file, line: 72, column: 5, text: 'ordered := {}', field: 'ordered' },
+  /* 63 */ { kind: 'assign', file, line: 73, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 64 */ { kind: 'assign', file, line: 74, column: 5, text: 'rebooters := {}', field: 'rebooters' },
+  /* 65 */ { kind: 'assign', file, line: 75, column: 5, text: 'undelivered := {}', field: 'undelivered' },
+  /* 66 */ { kind: 'assign', file, line: 76, column: 5, text: 'joined := members', field: 'joined' },
+  /* 67 */ { kind: 'assign', file, line: 86, column: 5, text: 'needed := requests', field: 'needed' },
+  /* 68 */ { kind: 'where', file, line: 91, column: 45, text: 'coordinates() and open.action != "on"' },
+  /* 69 */ { kind: 'if', file, line: 92, column: 10, text: 'request.action == "on"' },
+  /* 70 */ { kind: 'when', file, line: 93, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
+  /* 71 */ { kind: 'assign', file, line: 95, column: 5, text: 'ordered[node] := request', field: 'ordered' },
+  /* 72 */ { kind: 'if', file, line: 101, column: 8, text: 'node in keys(ordered)' },
+  /* 73 */ { kind: 'if', file, line: 159, column: 8, text: 'done and action != "on"' },
+  /* 74 */ { kind: 'assign', file, line: 159, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
+  /* 75 */ { kind: 'if', file, line: 160, column: 8, text: 'action != "on"' },
+  /* 76 */ { kind: 'where', file, line: 163, column: 11, text: 'not done and coordinates() and node in rotations and remaining(node, self, succeeded) != []' },
+  /* 77 */ { kind: 'where', file, line: 174, column: 41, text: 'done and from == self' },
+  /* 78 */ { kind: 'assign', file, line: 175, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
+  /* 79 */ { kind: 'where', file, line: 177, column: 49, text: 'done' },
+  /* 80 */ { kind: 'where', file, line: 181, column: 35, text: 'not done and isUnfencing(node)' },
+  /* 81 */ { kind: 'where', file, line: 182, column: 43, text: 'not done' },
+  /* 82 */ { kind: 'where', file, line: 183, column: 32, text: 'node in keys(ordered)' },
+  /* 83 */ { kind: 'assign', file, line: 184, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 84 */ { kind: 'where', file, line: 187, column: 34, text: 'not done' },
+  /* 85 */ { kind: 'where', file, line: 188, column: 31, text: 'node in ordered and isUnfencing(node)' },
+  /* 86 */ { kind: 'assign', file, line: 189, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 87 */ { kind: 'where', file, line: 192, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
+  /* 88 */ { kind: 'assign', file, line: 193, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
+  /* 89 */ { kind: 'where', file, line: 196, column: 39, text: 'Some(ring) == formed' },
+  /* 90 */ { kind: 'assign', file, line: 198, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 91 */ { kind: 'assign', file, line: 199, column: 9, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
@@ -1179,13 +1206,14 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: 'cbb914a8ad55fa754ac493dee7ab0a60ab6de3902e6e01a8ae8648c9bda136c1',
+  hash: 'd8ec83d6f0df67b6bc1e17be67461e89d083a236d8d3000b2acb2789b03ab8ae',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [
     { kind: 'record', name: 'retry', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
     { kind: 'record', name: 'callTimeout', tag: true, fields: [{ name: 'call', shape: SwitchOnShape }] },
+    { kind: 'record', name: 'freshConsent', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
   ],
   receives: [],
   hears: [

@@ -54,6 +54,7 @@ import {
   TicketsAreShape,
   precedes,
 } from '../cluster/messages.ts'
+import { type TakeDeliveries, TakeDeliveriesShape } from '../totem/delivery-queue.ts'
 import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 
 /**
@@ -64,7 +65,7 @@ import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
  * Grants and revocations arrive as requests (`ApplyRequest`), and are ordered by their `SequenceNumber`. On a new ring, the members
  * multicast those that they know (`TicketReport`), and the latest wins for each ticket. The first member whose timer fires multicasts
  * `Expired`, which revokes that grant on all members. The node that received the request times the lease from then. The others time it
- * from its delivery, which is on the same ring, and so at most one token timeout later.
+ * from its arrival, which is on the same ring, and so at most one token timeout later.
  *
  * cluster/models/leases checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
  * restore a grant (`notRestored`, in `GrantAfterReboot`).
@@ -73,7 +74,7 @@ import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 const file = 'spec/cluster/leases.mu'
 const { delay, int, valueAt } = partialOps(file)
 
-/** To the runtime: a lease has expired on this node. (spec/cluster/leases.mu:18) */
+/** To the runtime: a lease has expired on this node. (spec/cluster/leases.mu:19) */
 export type LeaseExpired = Rec & { readonly kind: 'LeaseExpired'; readonly ticket: string }
 
 export const LeaseExpiredShape: RecordShape = {
@@ -108,6 +109,8 @@ export interface LeasesState {
   readonly revocations: SortedMap<string, Place>
   /** The current ring, and the number of grants made on it. */
   readonly position: Place
+  /** How long the messages that are being delivered have waited in this node's queue. */
+  readonly lag: number
   readonly armed: SortedSet<Named>
 }
 
@@ -126,6 +129,7 @@ function fresh({ self }: LeasesGiven): LeasesState {
     grants: emptyMap<string, Grant>(),
     revocations: emptyMap<string, Place>(),
     position: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
+    lag: 0,
     armed: emptySet(),
   }
 }
@@ -138,6 +142,7 @@ function copy(state: LeasesState): Open<LeasesState> {
     grants: state.grants,
     revocations: state.revocations,
     position: state.position,
+    lag: state.lag,
     armed: state.armed,
   }
 }
@@ -147,6 +152,7 @@ function react(name: string): Reaction<LeasesWork> {
   return match<string, Reaction<LeasesWork>>(name)
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('TakeDeliveries', () => (x, { body }) => onTakeDeliveries(x, body as TakeDeliveries))
     .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
     .with('Synchronized', () => x => onSynchronized(x))
     .with('Announced', () => onlyFor(
@@ -166,30 +172,36 @@ function react(name: string): Reaction<LeasesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/leases.mu:37 */
+/** spec/cluster/leases.mu:40 */
 function onRegular(x: LeasesWork, { ring }: Regular): void {
   const { state } = x
   state.position = x.wrote(10, Place$({ ring, index: 0 }))
 }
 
-/** spec/cluster/leases.mu:39 */
+/** spec/cluster/leases.mu:42 */
+function onTakeDeliveries(x: LeasesWork, { waited }: TakeDeliveries): void {
+  const { state } = x
+  state.lag = x.wrote(11, waited)
+}
+
+/** spec/cluster/leases.mu:44 */
 function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(11, !established)) {
-    state.revoked = x.wrote(12, emptyMap<string, Place>())
+  if (x.asked(12, !established)) {
+    state.revoked = x.wrote(13, emptyMap<string, Place>())
   }
 }
 
 /**
  * `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
- * (spec/cluster/leases.mu:44)
+ * (spec/cluster/leases.mu:49)
  */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
-  state.grants = x.wrote(13, emptyMap<string, Grant>())
-  state.revocations = x.wrote(14, emptyMap<string, Place>())
+  state.grants = x.wrote(14, emptyMap<string, Grant>())
+  state.revocations = x.wrote(15, emptyMap<string, Place>())
   publish(x)
-  if (x.asked(15, size(state.held) !== 0 || size(state.revoked) !== 0)) {
+  if (x.asked(16, size(state.held) !== 0 || size(state.revoked) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: Holds$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
@@ -197,20 +209,20 @@ function onSynchronized(x: LeasesWork): void {
   }
 }
 
-/** spec/cluster/leases.mu:53 */
+/** spec/cluster/leases.mu:58 */
 function onAnnounced(x: LeasesWork, { word: msg }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Holds') {
       const { ring, grants: theirs, revoked: theirRevocations } = msg
-      if (x.asked(16, same(ring, state.position.ring))) {
+      if (x.asked(17, same(ring, state.position.ring))) {
         mergeOfLeases(x, theirs, theirRevocations)
         break matched
       }
     }
     if (msg.kind === 'Expired') {
       const { ring: ring2, ticket, place } = msg
-      if (x.asked(17, same(ring2, state.position.ring))) {
+      if (x.asked(18, same(ring2, state.position.ring))) {
         mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, place]]))
         break matched
       }
@@ -222,30 +234,30 @@ function onAnnounced(x: LeasesWork, { word: msg }: Announced): void {
   }
 }
 
-/** spec/cluster/leases.mu:79 */
+/** spec/cluster/leases.mu:84 */
 function onAsk(x: LeasesWork, { order }: Ask): void {
-  if (!x.asked(18, order.kind === 'LeaseTicket')) return x.refuse(18) // the request is not for a lease
+  if (!x.asked(19, order.kind === 'LeaseTicket')) return x.refuse(19) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '81:5'))
+    x.arm(expires(ticket), delay(validFor, '86:5'))
   } else {}
 }
 
-/** spec/cluster/leases.mu:84 */
+/** spec/cluster/leases.mu:89 */
 function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   const { self, state } = x
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor, standby } = order
     grant(x, ticket, standby, true)
-    if (x.asked(19, from2 !== self)) {
-      x.arm(expires(ticket), delay(validFor, '88:27'))
+    if (x.asked(20, from2 !== self)) {
+      x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '93:59')), '93:27'))
     }
-    if (x.asked(20, !has(state.armed, expires(ticket)))) {
+    if (x.asked(21, !has(state.armed, expires(ticket)))) {
       expire(x, ticket)
     }
   } else if (order.kind === 'SetTicket') {
     const { ticket: ticket2, granted, standby: standby2 } = order
-    if (x.asked(21, granted)) {
+    if (x.asked(22, granted)) {
       grant(x, ticket2, standby2, false)
     } else {
       revoke(x, ticket2)
@@ -255,14 +267,14 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/leases.mu:114 */
+/** spec/cluster/leases.mu:119 */
 function onExpires(x: LeasesWork, { ticket }: Expires): void {
   expire(x, ticket)
 }
 
 /**
  * Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
- * (spec/cluster/leases.mu:62)
+ * (spec/cluster/leases.mu:67)
  */
 function mergeOfLeases(
   x: LeasesWork,
@@ -276,7 +288,7 @@ function mergeOfLeases(
       state.revocations,
       keepPairs(
         theirRevocations,
-        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '65:92'), p),
+        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '70:92'), p),
       ),
     ),
   )
@@ -288,7 +300,7 @@ function mergeOfLeases(
         state.grants,
         keepPairs(
           theirs,
-          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '67:82').place, g.place),
+          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '72:82').place, g.place),
         ),
       ),
     ),
@@ -299,7 +311,7 @@ function mergeOfLeases(
       x,
       keepPairs(
         state.held,
-        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '70:96').place),
+        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '75:96').place),
       ),
     ),
   )
@@ -307,39 +319,39 @@ function mergeOfLeases(
   publish(x)
 }
 
-/** spec/cluster/leases.mu:77 */
+/** spec/cluster/leases.mu:82 */
 function publish(x: LeasesWork): void {
   const { state } = x
   x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
-/** spec/cluster/leases.mu:100 */
+/** spec/cluster/leases.mu:105 */
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '101:23') }))
+  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '106:23') }))
   state.held = x.wrote(5, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
 }
 
-/** spec/cluster/leases.mu:106 */
+/** spec/cluster/leases.mu:111 */
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
     6,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '108:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '113:65').ring, state.position.ring),
   )) {
     state.revoked = x.wrote(7, put(state.revoked, ticket, state.position))
   }
   mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
 }
 
-/** spec/cluster/leases.mu:115 */
+/** spec/cluster/leases.mu:120 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
-  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '116:35').leased)) return
+  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '121:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -347,17 +359,17 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '118:76').place,
+      place: valueAt(state.held, ticket, '123:76').place,
     }),
   }))
   state.held = x.wrote(9, dropKeys(state.held, setOf<string>([ticket])))
 }
 
-/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:75) */
+/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:80) */
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
-    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '76:74'), g.place),
+    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '81:74'), g.place),
   )
 }
 
@@ -368,28 +380,29 @@ const settings: Settings<LeasesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 63, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
-  /* 1 */ { kind: 'assign', file, line: 66, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
-  /* 3 */ { kind: 'assign', file, line: 71, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 4 */ { kind: 'assign', file, line: 101, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 5 */ { kind: 'assign', file, line: 102, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 6 */ { kind: 'if', file, line: 108, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 7 */ { kind: 'assign', file, line: 109, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 8 */ { kind: 'when', file, line: 116, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
-  /* 9 */ { kind: 'assign', file, line: 119, column: 5, text: 'held := held - { ticket }', field: 'held' },
-  /* 10 */ { kind: 'assign', file, line: 37, column: 22, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
-  /* 11 */ { kind: 'if', file, line: 40, column: 8, text: 'not established' },
-  /* 12 */ { kind: 'assign', file, line: 40, column: 26, text: 'revoked := {}', field: 'revoked' },
-  /* 13 */ { kind: 'assign', file, line: 45, column: 5, text: 'grants := {}', field: 'grants' },
-  /* 14 */ { kind: 'assign', file, line: 46, column: 5, text: 'revocations := {}', field: 'revocations' },
-  /* 15 */ { kind: 'if', file, line: 48, column: 8, text: 'held != {} or revoked != {}' },
-  /* 16 */ { kind: 'where', file, line: 55, column: 58, text: 'ring == position.ring' },
-  /* 17 */ { kind: 'where', file, line: 56, column: 42, text: 'ring == position.ring' },
-  /* 18 */ { kind: 'when', file, line: 80, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
-  /* 19 */ { kind: 'if', file, line: 88, column: 12, text: 'from != self' },
-  /* 20 */ { kind: 'if', file, line: 89, column: 12, text: 'not armed(expires(ticket))' },
-  /* 21 */ { kind: 'if', file, line: 91, column: 49, text: 'granted' },
+  /* 0 */ { kind: 'assign', file, line: 68, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
+  /* 1 */ { kind: 'assign', file, line: 71, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
+  /* 2 */ { kind: 'assign', file, line: 75, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
+  /* 3 */ { kind: 'assign', file, line: 76, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 4 */ { kind: 'assign', file, line: 106, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 5 */ { kind: 'assign', file, line: 107, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 6 */ { kind: 'if', file, line: 113, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 7 */ { kind: 'assign', file, line: 114, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 8 */ { kind: 'when', file, line: 121, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
+  /* 9 */ { kind: 'assign', file, line: 124, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 10 */ { kind: 'assign', file, line: 40, column: 22, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
+  /* 11 */ { kind: 'assign', file, line: 42, column: 31, text: 'lag := waited', field: 'lag' },
+  /* 12 */ { kind: 'if', file, line: 45, column: 8, text: 'not established' },
+  /* 13 */ { kind: 'assign', file, line: 45, column: 26, text: 'revoked := {}', field: 'revoked' },
+  /* 14 */ { kind: 'assign', file, line: 50, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 15 */ { kind: 'assign', file, line: 51, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 16 */ { kind: 'if', file, line: 53, column: 8, text: 'held != {} or revoked != {}' },
+  /* 17 */ { kind: 'where', file, line: 60, column: 58, text: 'ring == position.ring' },
+  /* 18 */ { kind: 'where', file, line: 61, column: 42, text: 'ring == position.ring' },
+  /* 19 */ { kind: 'when', file, line: 85, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
+  /* 20 */ { kind: 'if', file, line: 93, column: 12, text: 'from != self' },
+  /* 21 */ { kind: 'if', file, line: 94, column: 12, text: 'not armed(expires(ticket))' },
+  /* 22 */ { kind: 'if', file, line: 96, column: 49, text: 'granted' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
@@ -399,28 +412,37 @@ const rules: Rules<LeasesConfig, LeasesState> = {
     { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
     { name: 'revocations', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: false },
     { name: 'position', shape: PlaceShape, durable: false },
+    { name: 'lag', shape: { kind: 'duration' }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<LeasesState, Open<LeasesState>>(before, write),
 }
 
-/** spec/cluster/leases.mu:20 */
+/** spec/cluster/leases.mu:21 */
 export const Leases: Machine<LeasesConfig, LeasesState, {
-  hears: Regular | StateSetAside | Synchronized | Announced | Ask | Obey,
+  hears: Regular | TakeDeliveries | StateSetAside | Synchronized | Announced | Ask | Obey,
   emits: TicketsAre | LeaseExpired | Announce,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '903d3835464344d7cc9c195044f1bb16b9a4ce81fa1d3ea2332cb11b8c63b8b8',
+  hash: '1dd3d7564cbb85ddbd24251ea9630e827ad2c02539ace0c528224200c05013d9',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'expires', tag: true, fields: [{ name: 'ticket', shape: { kind: 'text' } }] }],
   receives: [],
-  hears: [RegularShape, StateSetAsideShape, SynchronizedShape, AnnouncedShape, AskShape, ObeyShape],
+  hears: [
+    RegularShape,
+    TakeDeliveriesShape,
+    StateSetAsideShape,
+    SynchronizedShape,
+    AnnouncedShape,
+    AskShape,
+    ObeyShape,
+  ],
   sends: [],
   emits: [TicketsAreShape, LeaseExpiredShape, AnnounceShape],
   sites,

@@ -1,5 +1,6 @@
 // Written by `npm run gen` from spec/cluster/migration.mu. Do not edit.
 
+import { $delegated } from '../../src/core/delegation.ts'
 import {
   alter,
   among,
@@ -560,7 +561,9 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
     }
   }
   const safe = withoutMigrationOf(withSafeMigrations(cib), barred)
-  return size(migratable(cib)) === 0 ? safe : withoutMigrationOf(safe, deadlockedMigrations(runScheduler(safe)))
+  return size(migratable(cib)) === 0
+    ? safe
+    : withoutMigrationOf(safe, deadlockedMigrations($delegated('cluster/steps.runScheduler', runScheduler, safe)))
 }
 
 /**
@@ -583,9 +586,11 @@ export function deadlockedMigrations(transition: Transition): SortedSet<string> 
  * (spec/cluster/migration.mu:299)
  */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
-  const transition = runScheduler(cib)
+  const transition = $delegated('cluster/steps.runScheduler', runScheduler, cib)
   const barred = deadlockedMigrations(transition)
-  return size(barred) === 0 ? transition : runScheduler(withoutMigrationOf(cib, barred))
+  return size(barred) === 0
+    ? transition
+    : $delegated('cluster/steps.runScheduler', runScheduler, withoutMigrationOf(cib, barred))
 }
 
 /** spec/cluster/migration.mu:305 */

@@ -817,7 +817,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
 /**
  * A satellite that returns while it is being fenced is not used before the device has answered. The call would otherwise reboot it
  * under its new resources, and could not count as its fencing. `RemoteFencedOnce` (cluster/models/remote-fencing) checks that.
- * (spec/cluster/remote-nodes.mu:375)
+ * (spec/cluster/remote-nodes.mu:374)
  */
 function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void {
   const { state } = x
@@ -839,7 +839,7 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:382 */
+/** spec/cluster/remote-nodes.mu:381 */
 function onShoot(x: RemoteNodesWork, { node, action }: Shoot): void {
   const { state } = x
   if (x.asked(113, among<string>(action, 'reboot', 'off'))) {
@@ -847,7 +847,7 @@ function onShoot(x: RemoteNodesWork, { node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:385 */
+/** spec/cluster/remote-nodes.mu:384 */
 function onShot(x: RemoteNodesWork, { node }: Shot): void {
   const { state } = x
   if (x.asked(115, has(state.reportedCalls, node))) {
@@ -857,7 +857,7 @@ function onShot(x: RemoteNodesWork, { node }: Shot): void {
   state.reportedCalls = x.wrote(117, without(state.reportedCalls, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/remote-nodes.mu:402 */
+/** spec/cluster/remote-nodes.mu:401 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
   if (!x.asked(118, has(state.listed, node))) return x.refuse(118) // the node is not a satellite
@@ -868,39 +868,39 @@ function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void 
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:410 */
+/** spec/cluster/remote-nodes.mu:409 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
   state.switchedOff = x.wrote(121, emptySet<NodeId>())
   state.graceSkipped = x.wrote(122, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:426 */
+/** spec/cluster/remote-nodes.mu:425 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(123, self === min(state.peers, '427:18'))) return x.refuse(123)
+  if (!x.asked(123, self === min(state.peers, '426:18'))) return x.refuse(123)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:431 */
+/** spec/cluster/remote-nodes.mu:430 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(124, self === min(state.peers, '432:18'))) return x.refuse(124)
+  if (!x.asked(124, self === min(state.peers, '431:18'))) return x.refuse(124)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:439 */
+/** spec/cluster/remote-nodes.mu:438 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
   state.notices = x.wrote(125, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
 }
 
-/** spec/cluster/remote-nodes.mu:443 */
+/** spec/cluster/remote-nodes.mu:442 */
 function onFallbackBegun(x: RemoteNodesWork): void {
   const { state } = x
   state.notices = x.wrote(126, emptyMap<NodeId, SortedMap<Job, Notice>>())
@@ -908,16 +908,16 @@ function onFallbackBegun(x: RemoteNodesWork): void {
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:446)
+ * (spec/cluster/remote-nodes.mu:445)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(127, isParentOf(x, node) && valueAt(state.liaisons, node, '449:29').reported && !spared)) {
+  if (x.asked(127, isParentOf(x, node) && valueAt(state.liaisons, node, '448:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '454:58').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '453:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
   if (!x.asked(128, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(128) // the session continues
@@ -927,7 +927,7 @@ function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:465 */
+/** spec/cluster/remote-nodes.mu:464 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -1066,8 +1066,8 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
 }
 
 /**
- * Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
- * disk. (spec/cluster/remote-nodes.mu:343)
+ * Starts a round of `StoredAck`. That message waits for the save of `seen` (see `savedBefore` in `cluster/stacks`).
+ * (spec/cluster/remote-nodes.mu:342)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
@@ -1081,7 +1081,7 @@ function beginRound(x: RemoteNodesWork): void {
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:354)
+ * outstanding. (spec/cluster/remote-nodes.mu:353)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
@@ -1095,7 +1095,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(41, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(42, state.awaited)
-    x.arm(patience, delay(state.grace, '361:7'))
+    x.arm(patience, delay(state.grace, '360:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -1113,19 +1113,19 @@ function review(x: RemoteNodesWork): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:390 */
+/** spec/cluster/remote-nodes.mu:389 */
 function endCall(x: RemoteNodesWork, fencer: NodeId, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(48, has(state.earlierCalls, fencer))) return // the member has reported no call
   state.earlierCalls = x.wrote(
     49,
-    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '392:29'), setOf<NodeId>([satellite]))),
+    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '391:29'), setOf<NodeId>([satellite]))),
   )
 }
 
 /**
  * Accepts these satellites again, and starts a new session for each one whose report was not accepted.
- * (spec/cluster/remote-nodes.mu:396)
+ * (spec/cluster/remote-nodes.mu:395)
  */
 function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
@@ -1138,7 +1138,7 @@ function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:417)
+ * once. (spec/cluster/remote-nodes.mu:416)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
@@ -1162,7 +1162,7 @@ function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boo
   return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '251:80').parent === self
 }
 
-/** spec/cluster/remote-nodes.mu:394 */
+/** spec/cluster/remote-nodes.mu:393 */
 function isHeld({ state }: RemoteNodesReading, satellite: NodeId): boolean {
   return has(state.beingFenced, satellite) || state.earlierCalls.values.some(calls => has(calls, satellite))
 }
@@ -1208,27 +1208,27 @@ const sites: readonly Site[] = [
   /* 31 */ { kind: 'if', file, line: 328, column: 12, text: 'satellite in timed' },
   /* 32 */ { kind: 'where', file, line: 331, column: 36, text: 'remoteSessions[satellite].reported' },
   /* 33 */ { kind: 'where', file, line: 336, column: 28, text: 'remoteSessions[satellite].reported' },
-  /* 34 */ { kind: 'assign', file, line: 344, column: 5, text: 'storing := unstored', field: 'noting' },
-  /* 35 */ { kind: 'assign', file, line: 345, column: 5, text: 'unstored := {}', field: 'unnoted' },
-  /* 36 */ { kind: 'assign', file, line: 346, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 37 */ { kind: 'assign', file, line: 347, column: 5, text: 'revised := false', field: 'revised' },
-  /* 38 */ { kind: 'if', file, line: 356, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
-  /* 39 */ { kind: 'assign', file, line: 357, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 40 */ { kind: 'if', file, line: 358, column: 8, text: 'timed == {}' },
-  /* 41 */ { kind: 'if', file, line: 359, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 42 */ { kind: 'assign', file, line: 360, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 43 */ { kind: 'assign', file, line: 365, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 44 */ { kind: 'if', file, line: 367, column: 8, text: 'excusable and not resumePending' },
-  /* 45 */ { kind: 'if', file, line: 368, column: 8, text: 'resumePending and not excusable' },
-  /* 46 */ { kind: 'assign', file, line: 369, column: 5, text: 'resumePending := excusable', field: 'lulling' },
-  /* 47 */ { kind: 'if', file, line: 370, column: 8, text: 'silent == {} and missing == excused' },
-  /* 48 */ { kind: 'when', file, line: 391, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
-  /* 49 */ { kind: 'assign', file, line: 392, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
-  /* 50 */ { kind: 'assign', file, line: 397, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
-  /* 51 */ { kind: 'assign', file, line: 399, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
-  /* 52 */ { kind: 'when', file, line: 419, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 53 */ { kind: 'assign', file, line: 420, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 54 */ { kind: 'assign', file, line: 421, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
+  /* 34 */ { kind: 'assign', file, line: 343, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 35 */ { kind: 'assign', file, line: 344, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 36 */ { kind: 'assign', file, line: 345, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 37 */ { kind: 'assign', file, line: 346, column: 5, text: 'revised := false', field: 'revised' },
+  /* 38 */ { kind: 'if', file, line: 355, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 39 */ { kind: 'assign', file, line: 356, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 40 */ { kind: 'if', file, line: 357, column: 8, text: 'timed == {}' },
+  /* 41 */ { kind: 'if', file, line: 358, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 42 */ { kind: 'assign', file, line: 359, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 43 */ { kind: 'assign', file, line: 364, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 44 */ { kind: 'if', file, line: 366, column: 8, text: 'excusable and not resumePending' },
+  /* 45 */ { kind: 'if', file, line: 367, column: 8, text: 'resumePending and not excusable' },
+  /* 46 */ { kind: 'assign', file, line: 368, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 47 */ { kind: 'if', file, line: 369, column: 8, text: 'silent == {} and missing == excused' },
+  /* 48 */ { kind: 'when', file, line: 390, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
+  /* 49 */ { kind: 'assign', file, line: 391, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
+  /* 50 */ { kind: 'assign', file, line: 396, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
+  /* 51 */ { kind: 'assign', file, line: 398, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
+  /* 52 */ { kind: 'when', file, line: 418, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 53 */ { kind: 'assign', file, line: 419, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 54 */ { kind: 'assign', file, line: 420, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
   /* 55 */ { kind: 'when', file, line: 139, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
   /* 56 */ { kind: 'assign', file, line: 140, column: 5, text: 'defined := s.current.defined', field: 'defined' },
   /* 57 */ { kind: 'assign', file, line: 143, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
@@ -1285,27 +1285,27 @@ const sites: readonly Site[] = [
   /* 108 */ { kind: 'where', file, line: 276, column: 30, text: 'node in listed' },
   /* 109 */ { kind: 'if', file, line: 278, column: 12, text: 'not isHeld(node)' },
   /* 110 */ { kind: 'where', file, line: 280, column: 35, text: 'not done and node in turnedAway' },
-  /* 111 */ { kind: 'assign', file, line: 377, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
-  /* 112 */ { kind: 'assign', file, line: 379, column: 5, text: 'requested := now', field: 'requested' },
-  /* 113 */ { kind: 'if', file, line: 383, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 114 */ { kind: 'assign', file, line: 383, column: 40, text: 'calling := calling + { node }', field: 'calling' },
-  /* 115 */ { kind: 'if', file, line: 386, column: 8, text: 'node in reportedCalls' },
-  /* 116 */ { kind: 'assign', file, line: 387, column: 5, text: 'calling := calling - { node }', field: 'calling' },
-  /* 117 */ { kind: 'assign', file, line: 388, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
-  /* 118 */ { kind: 'when', file, line: 403, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 119 */ { kind: 'when', file, line: 404, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
-  /* 120 */ { kind: 'assign', file, line: 405, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 121 */ { kind: 'assign', file, line: 411, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 122 */ { kind: 'assign', file, line: 412, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
-  /* 123 */ { kind: 'when', file, line: 427, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 124 */ { kind: 'when', file, line: 432, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 125 */ { kind: 'assign', file, line: 440, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 126 */ { kind: 'assign', file, line: 443, column: 22, text: 'notices := {}', field: 'notices' },
-  /* 127 */ { kind: 'if', file, line: 449, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 128 */ { kind: 'when', file, line: 457, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 129 */ { kind: 'assign', file, line: 458, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 130 */ { kind: 'assign', file, line: 459, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 131 */ { kind: 'assign', file, line: 460, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 111 */ { kind: 'assign', file, line: 376, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
+  /* 112 */ { kind: 'assign', file, line: 378, column: 5, text: 'requested := now', field: 'requested' },
+  /* 113 */ { kind: 'if', file, line: 382, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 114 */ { kind: 'assign', file, line: 382, column: 40, text: 'calling := calling + { node }', field: 'calling' },
+  /* 115 */ { kind: 'if', file, line: 385, column: 8, text: 'node in reportedCalls' },
+  /* 116 */ { kind: 'assign', file, line: 386, column: 5, text: 'calling := calling - { node }', field: 'calling' },
+  /* 117 */ { kind: 'assign', file, line: 387, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
+  /* 118 */ { kind: 'when', file, line: 402, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 119 */ { kind: 'when', file, line: 403, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
+  /* 120 */ { kind: 'assign', file, line: 404, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 121 */ { kind: 'assign', file, line: 410, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 122 */ { kind: 'assign', file, line: 411, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
+  /* 123 */ { kind: 'when', file, line: 426, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 124 */ { kind: 'when', file, line: 431, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 125 */ { kind: 'assign', file, line: 439, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 126 */ { kind: 'assign', file, line: 442, column: 22, text: 'notices := {}', field: 'notices' },
+  /* 127 */ { kind: 'if', file, line: 448, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 128 */ { kind: 'when', file, line: 456, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 129 */ { kind: 'assign', file, line: 457, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 130 */ { kind: 'assign', file, line: 458, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 131 */ { kind: 'assign', file, line: 459, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1399,7 +1399,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'cb65e81c18163a767bb6ca66ab17f7e345430e3dbded7a0417c0fc0184f0ff41',
+  hash: 'eaf4d555420a1ba1c47b4d2a953a40a9b06f5d66529a1a5532a1608a8c83ba9d',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

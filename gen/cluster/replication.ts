@@ -7,10 +7,12 @@ import {
   alter,
   append,
   concat,
+  drop,
   dropKeys,
   emptyMap,
   emptySet,
   external,
+  first,
   get,
   has,
   includes,
@@ -162,6 +164,7 @@ import {
   type NoSpace,
   NoSpaceShape,
   type RequestKey,
+  RequestKeyShape,
   type SpaceChecked,
   SpaceCheckedShape,
   type StoredChecked,
@@ -188,6 +191,7 @@ import {
   protocolVersion,
 } from '../cluster/versions.ts'
 import { type Block, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
+import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Regular,
   RegularShape,
@@ -384,6 +388,7 @@ const SaveCommitState$ = maker<SaveCommitState>('kind', 'commit')
 const CommitOffer$ = maker<CibWord>('kind', 'ring', 'commit')
 const RevisionStored$ = maker<CibWord>('kind', 'ring', 'revision')
 const Uncommitted$ = maker<Uncommitted>('request', 'revision')
+const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const KeepsAside$ = maker<CibWord>('kind', 'revisions')
@@ -590,7 +595,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '6e9c20b545a1fa0e93e8f51706d64afabf93e129fd5014cddc51177372367939',
+  hash: '853f89df1c0fa49322c0e6ef6d0e35053b4ef02d693ec0bc62456e5f633f479a',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -621,6 +626,8 @@ export interface ReplicatorConfig {
    * Whether `cluster/replication/commits` applies. Daemons set this. Without it, every stored change counts as committed.
    */
   readonly tracksCommits: boolean
+  /** Whether `cluster/replication/slow-saves` applies. Daemons set this. */
+  readonly awaitsSaves: boolean
   /** The newest version of the controllers' protocol that this node has. */
   readonly protocol: number
 }
@@ -681,6 +688,9 @@ export interface ReplicatorState {
   readonly reportedRevision: Revision | null
   readonly storedRevisions: SortedMap<NodeId, Revision>
   readonly uncommitted: List<Uncommitted>
+  /** What waits for a save on this ring, oldest first. */
+  readonly unsavedRevisions: List<Revision>
+  readonly unsavedRevocations: List<RequestKey>
   readonly armed: SortedSet<Named>
 }
 
@@ -724,6 +734,8 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     reportedRevision: null,
     storedRevisions: emptyMap<NodeId, Revision>(),
     uncommitted: List.of<Uncommitted>(),
+    unsavedRevisions: List.of<Revision>(),
+    unsavedRevocations: List.of<RequestKey>(),
     armed: emptySet(),
   }
 }
@@ -764,6 +776,8 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     reportedRevision: state.reportedRevision,
     storedRevisions: state.storedRevisions,
     uncommitted: state.uncommitted,
+    unsavedRevisions: state.unsavedRevisions,
+    unsavedRevocations: state.unsavedRevocations,
     armed: state.armed,
   }
 }
@@ -792,6 +806,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('RosterIs', () => (x, { body }) => onRosterIs(x, body as RosterIs))
     .with('SupplyCib', () => (x, { body }) => onSupplyCib(x, body as SupplyCib))
     .with('CommitStateLoaded', () => (x, { body }) => onCommitStateLoaded(x, body as CommitStateLoaded))
+    .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('CibLoaded', () => (x, { body }) => onCibLoaded(x, body as CibLoaded))
     .with('FirstCib', () => (x, { body }) => onFirstCib(x, body as FirstCib))
     .with('Transitional', () => x => onTransitional(x))
@@ -827,15 +842,18 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 
 /** spec/cluster/replication/storage.mu:45 */
 function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
-  const { state } = x
-  if (!x.asked(97, full !== state.diskFull)) return x.refuse(97) // the value is unchanged
-  state.diskFull = x.wrote(98, full)
-  if (x.asked(99, size(state.replicas) !== 0)) {
+  const { config, state } = x
+  if (!x.asked(106, full !== state.diskFull)) return x.refuse(106) // the value is unchanged
+  state.diskFull = x.wrote(107, full)
+  if (x.asked(108, size(state.replicas) !== 0)) {
     reportDisk(x)
+  }
+  if (x.asked(109, config.awaitsSaves && !full && state.phase === 'Accepting')) {
+    reportRevision(x)
   }
 }
 
-/** spec/cluster/replication/storage.mu:64 */
+/** spec/cluster/replication/storage.mu:65 */
 function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): void {
   x.emit(Announce$({
     kind: 'Announce',
@@ -843,11 +861,11 @@ function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): v
   }))
 }
 
-/** spec/cluster/replication/storage.mu:88 */
+/** spec/cluster/replication/storage.mu:89 */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(100, same(request.ring, state.synced))) return x.refuse(100) // the input is from an earlier ring
-  if (x.asked(101, stored)) {
+  if (!x.asked(110, same(request.ring, state.synced))) return x.refuse(110) // the input is from an earlier ring
+  if (x.asked(111, stored)) {
     x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
   } else {
     x.emit(Announce$({
@@ -860,14 +878,14 @@ function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked):
 /** spec/cluster/replication/introductions.mu:63 */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(102, stored)
+  state.home = x.wrote(112, stored)
 }
 
 /** spec/cluster/replication/introductions.mu:64 */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
-  if (x.asked(103, state.description !== null || config.tracksCommits)) {
-    state.hasQuorum = x.wrote(104, quorate)
+  if (x.asked(113, state.description !== null || config.tracksCommits)) {
+    state.hasQuorum = x.wrote(114, quorate)
   }
   recordUse(x)
 }
@@ -875,12 +893,12 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 /** spec/cluster/replication/introductions.mu:68 */
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
-  state.description = x.wrote(105, now)
-  if (x.asked(106, state.established)) {
+  state.description = x.wrote(115, now)
+  if (x.asked(116, state.established)) {
     recordHome(x)
   }
   if (x.asked(
-    107,
+    117,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:71:28').file, ownFile(x, now)),
   )) {
@@ -891,11 +909,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu:73 */
 function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
   const { state } = x
-  if (!x.asked(108, state.description !== null)) return x.refuse(108) // names are taken as given
-  state.witnessed = x.wrote(109, keepKeys(state.witnessed, roster.active))
+  if (!x.asked(118, state.description !== null)) return x.refuse(118) // names are taken as given
+  state.witnessed = x.wrote(119, keepKeys(state.witnessed, roster.active))
   // the cluster is starting, or its home is recorded
-  if (!x.asked(110, roster.quorate && roster.started && !state.established)) return x.refuse(110)
-  state.established = x.wrote(111, true)
+  if (!x.asked(120, roster.quorate && roster.started && !state.established)) return x.refuse(120)
+  state.established = x.wrote(121, true)
   recordHome(x)
 }
 
@@ -903,7 +921,7 @@ function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(112, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(112)
+  if (!x.asked(122, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(122)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -923,29 +941,70 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  * (spec/cluster/replication/commits.mu:47)
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
-  const { state } = x
-  if (x.asked(113, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(114, commit)
+  const { config, state } = x
+  if (x.asked(123, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(124, alter(commit, { restored: config.awaitsSaves }))
   }
 }
 
-/** spec/cluster/replication.mu:187 */
+/** spec/cluster/replication/slow-saves.mu:31 */
+function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
+  const { state } = x
+  // its ring has ended
+  if (!x.asked(125, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(125)
+  const request = first(state.unsavedRevocations)
+  matched: {
+    if (request !== null) {
+      if (x.asked(126, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(127, drop(state.unsavedRevocations, 1))
+        if (x.asked(128, stored)) {
+          reportApplied(x, request, false)
+        } else {
+          reportNotStored(x, request)
+        }
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  const saved = first(state.unsavedRevisions)
+  matched2: {
+    if (saved !== null) {
+      if (x.asked(129, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(130, drop(state.unsavedRevisions, 1))
+        if (x.asked(131, stored)) {
+          announceStored(x, saved)
+        } else {
+          failUncommitted(x)
+        }
+        break matched2
+      }
+    }
+    {
+      break matched2
+    }
+  }
+}
+
+/** spec/cluster/replication.mu:191 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(115, stored !== null)) return x.refuse(115) // no CIB is stored, so the initial one applies
+  if (!x.asked(132, stored !== null)) return x.refuse(132) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(116, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(117, stored.discarded)
+    state.loaded = x.wrote(133, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(134, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
-/** spec/cluster/replication.mu:193 */
+/** spec/cluster/replication.mu:197 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(118, size(state.loaded) === 0)) return x.refuse(118) // a stored CIB was loaded
+  if (!x.asked(135, size(state.loaded) === 0)) return x.refuse(135) // a stored CIB was loaded
   state.loaded = x.wrote(
-    119,
+    136,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -959,29 +1018,29 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:216 */
+/** spec/cluster/replication.mu:220 */
 function onTransitional(x: ReplicatorWork): void {
-  x.become(120, 'Syncing')
+  x.become(137, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:217 */
+/** spec/cluster/replication.mu:221 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(121, 'Syncing')
-  state.synced = x.wrote(122, ring)
-  state.replicas = x.wrote(123, members)
-  state.offers = x.wrote(124, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(125, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(126, emptyMap<NodeId, List<Revision>>())
-  state.fullDisks = x.wrote(127, emptySet<NodeId>())
+  x.become(138, 'Syncing')
+  state.synced = x.wrote(139, ring)
+  state.replicas = x.wrote(140, members)
+  state.offers = x.wrote(141, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(142, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(143, emptyMap<NodeId, List<Revision>>())
+  state.fullDisks = x.wrote(144, emptySet<NodeId>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(128, isPerishable(p.order))) {
+    if (x.asked(145, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        129,
+        146,
         put(
           state.pending,
           id,
@@ -992,14 +1051,14 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:235 */
+/** spec/cluster/replication.mu:239 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(130, same(ring, state.synced))) return x.refuse(130) // the input is from an earlier ring
-  if (x.asked(131, state.diskFull)) {
+  if (!x.asked(147, same(ring, state.synced))) return x.refuse(147) // the input is from an earlier ring
+  if (x.asked(148, state.diskFull)) {
     reportDisk(x)
   }
-  if (x.asked(132, config.comparesDigests)) {
+  if (x.asked(149, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1019,61 +1078,61 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:246 */
+/** spec/cluster/replication.mu:250 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(133, same(ring, state.synced))) {
-        state.digests = x.wrote(134, put(state.digests, from2, digest))
+      if (x.asked(150, same(ring, state.synced))) {
+        state.digests = x.wrote(151, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(135, same(ring2, state.synced))) {
+      if (x.asked(152, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          136,
+          153,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(137, subset(state.replicas, keysOf(state.offers)))) return x.refuse(137)
-        state.protocol = x.wrote(138, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '252:21'))
+        if (!x.asked(154, subset(state.replicas, keysOf(state.offers)))) return x.refuse(154)
+        state.protocol = x.wrote(155, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '256:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(139, state.protocol >= oldestProtocol)) return x.refuse(139)
+        if (!x.asked(156, state.protocol >= oldestProtocol)) return x.refuse(156)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
         const admitted = admitMembers(x)
-        if (x.asked(140, admitted && allHaveIt(x))) {
+        if (x.asked(157, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), false)
-        } else if (x.asked(141, admitted && self === newest(x))) {
+        } else if (x.asked(158, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(142, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(159, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(143, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(160, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(144, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(161, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(145, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(146, false)
+      if (x.asked(162, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(163, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, isForeignTo(x, from2))
         break matched
@@ -1081,49 +1140,49 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring6, commit: theirs3 } = msg
-      if (x.asked(147, same(ring6, state.synced))) {
-        state.commitOffers = x.wrote(148, put(state.commitOffers, from2, theirs3))
+      if (x.asked(164, same(ring6, state.synced))) {
+        state.commitOffers = x.wrote(165, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring7, revision: theirs4 } = msg
-      if (x.asked(149, same(ring7, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(166, same(ring7, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(150, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(167, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(151, state.phase === 'Accepting')) {
+      if (x.asked(168, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(152, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(169, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring8, asker: asker2, id: id3 } = msg
-      if (x.asked(153, isOwnRequest(x, ring8, asker2, id3))) {
+      if (x.asked(170, isOwnRequest(x, ring8, asker2, id3))) {
         failForSpace(x, id3, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskReport') {
       const { ring: ring9, full } = msg
-      if (x.asked(154, same(ring9, state.synced))) {
+      if (x.asked(171, same(ring9, state.synced))) {
         state.fullDisks = x.wrote(
-          155,
+          172,
           full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
         )
         break matched
@@ -1131,7 +1190,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'SpaceWanted') {
       const { ring: ring10, id: id4, bytes } = msg
-      if (x.asked(156, same(ring10, state.synced))) {
+      if (x.asked(173, same(ring10, state.synced))) {
         x.emit(CheckSpace$({
           kind: 'CheckSpace',
           request: RequestKey$({ ring: ring10, asker: from2, id: id4 }),
@@ -1142,7 +1201,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'SpaceReport') {
       const { ring: ring11, asker: asker3, id: id5, enough } = msg
-      if (x.asked(157, isOwnRequest(x, ring11, asker3, id5))) {
+      if (x.asked(174, isOwnRequest(x, ring11, asker3, id5))) {
         countSpace(x, id5, from2, enough)
         break matched
       }
@@ -1156,20 +1215,20 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:298)
+ * (spec/cluster/replication.mu:302)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(158, state.phase === 'Syncing')) {
+  if (x.asked(175, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(159, 'Accepting')
-  state.writable = x.wrote(160, quorate)
-  if (!x.asked(161, quorate)) return x.refuse(161) // nothing changes without quorum
-  state.served = x.wrote(162, true)
-  if (x.asked(163, revision(x).ring.seq === 0)) {
+  x.become(176, 'Accepting')
+  state.writable = x.wrote(177, quorate)
+  if (!x.asked(178, quorate)) return x.refuse(178) // nothing changes without quorum
+  state.served = x.wrote(179, true)
+  if (x.asked(180, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -1180,19 +1239,19 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:317 */
+/** spec/cluster/replication.mu:321 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(164, !has(keysOf(state.pending), id))) return x.refuse(164) // the request is already pending
-  if (x.asked(165, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
+  if (!x.asked(181, !has(keysOf(state.pending), id))) return x.refuse(181) // the request is already pending
+  if (x.asked(182, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  if (x.asked(166, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(183, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    167,
+    184,
     put(
       state.pending,
       id,
@@ -1207,20 +1266,20 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
       }),
     ),
   )
-  if (x.asked(168, state.phase === 'Accepting')) {
+  if (x.asked(185, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(169, isPerishable(order))) {
+  } else if (x.asked(186, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:331 */
+/** spec/cluster/replication.mu:335 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(170, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(187, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:457) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:461) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
@@ -1228,7 +1287,7 @@ function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   revise(x, now)
 }
 
-/** spec/cluster/replication/storage.mu:50 */
+/** spec/cluster/replication/storage.mu:51 */
 function reportDisk(x: ReplicatorWork): void {
   const { state } = x
   x.emit(Announce$({
@@ -1237,10 +1296,10 @@ function reportDisk(x: ReplicatorWork): void {
   }))
 }
 
-/** Multicasts a pending request, or first asks the members for space. (spec/cluster/replication/storage.mu:53) */
+/** Multicasts a pending request, or first asks the members for space. (spec/cluster/replication/storage.mu:54) */
 function submit(x: ReplicatorWork, id: number): void {
   const { state } = x
-  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:54:8').order
+  const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:55:8').order
   matched: {
     if (it.kind === 'Revise') {
       const { edit } = it
@@ -1250,7 +1309,7 @@ function submit(x: ReplicatorWork, id: number): void {
           put(
             state.pending,
             id,
-            alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:55:7'), {
+            alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:56:7'), {
               unchecked: state.replicas,
             }),
           ),
@@ -1271,7 +1330,7 @@ function submit(x: ReplicatorWork, id: number): void {
 
 /**
  * Counts a member's `SpaceReport`, and sends the edit after the last one.
- * (spec/cluster/replication/storage.mu:69)
+ * (spec/cluster/replication/storage.mu:70)
  */
 function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boolean): void {
   const { state } = x
@@ -1279,26 +1338,26 @@ function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boole
   if (!x.asked(
     2,
     state.phase === 'Accepting' &&
-      has(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:70:43').unchecked, member),
+      has(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:71:43').unchecked, member),
   )) return
   state.pending = x.wrote(
     3,
     put(
       state.pending,
       id,
-      alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:71:5'), {
+      alter(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:72:5'), {
         unchecked: without(
-          valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:71:30').unchecked,
+          valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:72:30').unchecked,
           setOf<NodeId>([member]),
         ),
       }),
     ),
   )
   if (x.asked(4, !enough)) {
-    failForSpace(x, id, member, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:74:36').repeated)
+    failForSpace(x, id, member, !valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:75:36').repeated)
   } else if (x.asked(
     5,
-    size(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:75:15').unchecked) === 0,
+    size(valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:76:15').unchecked) === 0,
   )) {
     multicastRequest(x, id)
   }
@@ -1306,7 +1365,7 @@ function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boole
 
 /**
  * Confirms an applied request to its sender. A change of the configuration must be on disk first.
- * (spec/cluster/replication/storage.mu:81)
+ * (spec/cluster/replication/storage.mu:82)
  */
 function reportApplied(x: ReplicatorWork, request: RequestKey, isChange: boolean): void {
   const { config } = x
@@ -1317,7 +1376,7 @@ function reportApplied(x: ReplicatorWork, request: RequestKey, isChange: boolean
   }
 }
 
-/** spec/cluster/replication/storage.mu:97 */
+/** spec/cluster/replication/storage.mu:98 */
 function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: boolean): void {
   x.emit(NoSpace$({ kind: 'NoSpace', id, node, refused }))
   answer(x, id, false)
@@ -1515,7 +1574,7 @@ function storeCorrection(x: ReplicatorWork): void {
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
 
-/** spec/cluster/replication/commits.mu:51 */
+/** spec/cluster/replication/commits.mu:53 */
 function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
   const { state } = x
   if (!x.asked(38, !same(now, state.commitState))) return // the value is unchanged
@@ -1523,7 +1582,7 @@ function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
-/** spec/cluster/replication/commits.mu:59 */
+/** spec/cluster/replication/commits.mu:61 */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
   state.commitOffers = x.wrote(40, emptyMap<NodeId, CommitState>())
@@ -1531,12 +1590,14 @@ function forgetCommitRound(x: ReplicatorWork): void {
   state.reportedRevision = x.wrote(42, null)
   state.storedRevisions = x.wrote(43, emptyMap<NodeId, Revision>())
   state.uncommitted = x.wrote(44, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(45, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(46, List.of<RequestKey>())
 }
 
-/** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu:67) */
+/** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu:71) */
 function offerCommitState(x: ReplicatorWork): void {
   const { config, state } = x
-  if (x.asked(45, config.tracksCommits)) {
+  if (x.asked(47, config.tracksCommits)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CommitOffer$({ kind: 'CommitOffer', ring: state.synced, commit: ownCommitState(x) }),
@@ -1546,24 +1607,25 @@ function offerCommitState(x: ReplicatorWork): void {
 
 /**
  * Merges the members' knowledge of the configuration that the ring has chosen.
- * (spec/cluster/replication/commits.mu:91)
+ * (spec/cluster/replication/commits.mu:98)
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.committing = x.wrote(46, allTrackCommits(x))
+  state.committing = x.wrote(48, allTrackCommits(x))
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(47, !state.committing)) {
+  if (x.asked(49, !state.committing)) {
     storeCommitState(x, null)
-  } else if (x.asked(48, size(holders) === 0)) {
+  } else if (x.asked(50, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
-    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:100:20'), {
-      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:100:46'),
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:107:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:108:17'),
+      restored: holders.items.some(one3 => one3.restored),
     })
-    for (const one3 of states.items) {
-      if (x.asked(49, older(merged.committed, one3.committed))) {
-        merged = alter(merged, { committed: one3.committed })
+    for (const one4 of states.items) {
+      if (x.asked(51, older(merged.committed, one4.committed))) {
+        merged = alter(merged, { committed: one4.committed })
       }
     }
     storeCommitState(x, merged)
@@ -1572,63 +1634,114 @@ function adoptCommitState(x: ReplicatorWork): void {
 }
 
 /**
- * This precedes the node's report of its quorum, so all members have stored it before the ring acts.
- * (spec/cluster/replication/commits.mu:109)
+ * A failover must not wait for this save, which is why `restored` exists.
+ * (spec/cluster/replication/commits.mu:119)
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
-  if (x.asked(50, state.committing && state.hasQuorum)) {
-    storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq }))
+  if (x.asked(52, state.committing && state.hasQuorum)) {
+    storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored: false }))
   }
 }
 
-/** spec/cluster/replication/commits.mu:119 */
+/** spec/cluster/replication/commits.mu:129 */
 function reportRevision(x: ReplicatorWork): void {
-  const { self, state } = x
+  const { config, state } = x
   // the revision is committed or reported
-  if (!x.asked(51, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(53, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(52, revision(x))
-  if (x.asked(53, same(state.replicas, setOf<NodeId>([self])))) {
-    countStored(x, self, revision(x))
+  state.reportedRevision = x.wrote(54, revision(x))
+  if (x.asked(55, config.awaitsSaves)) {
+    awaitRevision(x)
+  } else {
+    announceStored(x, revision(x))
+  }
+}
+
+/** spec/cluster/replication/commits.mu:135 */
+function announceStored(x: ReplicatorWork, saved: Revision): void {
+  const { self, state } = x
+  if (x.asked(56, same(state.replicas, setOf<NodeId>([self])))) {
+    countStored(x, self, saved)
   } else {
     x.emit(Announce$({
       kind: 'Announce',
-      word: RevisionStored$({ kind: 'RevisionStored', ring: state.synced, revision: revision(x) }),
+      word: RevisionStored$({ kind: 'RevisionStored', ring: state.synced, revision: saved }),
     }))
   }
 }
 
-/** spec/cluster/replication/commits.mu:130 */
+/** spec/cluster/replication/commits.mu:143 */
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Order): void {
-  const { state } = x
-  if (x.asked(54, changesConfiguration(order) && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(55, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+  const { config, state } = x
+  if (x.asked(57, changesConfiguration(order) && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(58, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+    if (x.asked(59, config.awaitsSaves)) {
+      reportRevision(x)
+    }
+  } else if (x.asked(60, revocationNeedsSave(x, order))) {
+    awaitRevocation(x, request)
   } else {
     reportApplied(x, request, changesConfiguration(order))
   }
 }
 
-/** spec/cluster/replication/commits.mu:138 */
+/** spec/cluster/replication/commits.mu:154 */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(56, put(state.storedRevisions, member, theirs))
+  state.storedRevisions = x.wrote(61, put(state.storedRevisions, member, theirs))
   // some members have yet to store it
   if (!x.asked(
-    57,
+    62,
     subset(state.replicas, keysOf(state.storedRevisions)) &&
       !state.storedRevisions.values.some(other => older(other, theirs)),
   )) return
   storeCommitState(x, alter(ownCommitState(x), { committed: theirs }))
   for (const one of state.uncommitted.items) {
-    if (x.asked(58, !older(theirs, one.revision))) {
+    if (x.asked(63, !older(theirs, one.revision))) {
       reportApplied(x, one.request, true)
     }
   }
   state.uncommitted = x.wrote(
-    59,
+    64,
     new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(theirs, one2.revision))),
   )
+}
+
+/** spec/cluster/replication/slow-saves.mu:18 */
+function awaitRevision(x: ReplicatorWork): void {
+  const { state } = x
+  state.unsavedRevisions = x.wrote(65, append(state.unsavedRevisions, revision(x)))
+  x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
+}
+
+/** spec/cluster/replication/slow-saves.mu:26 */
+function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
+  const { state } = x
+  state.unsavedRevocations = x.wrote(66, append(state.unsavedRevocations, request))
+  x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
+}
+
+/**
+ * The revision is reported again with the next change, or when the disk has recovered.
+ * (spec/cluster/replication/slow-saves.mu:44)
+ */
+function failUncommitted(x: ReplicatorWork): void {
+  const { state } = x
+  for (const one of state.uncommitted.items) {
+    reportNotStored(x, one.request)
+  }
+  state.uncommitted = x.wrote(67, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(68, null)
+}
+
+/** spec/cluster/replication/slow-saves.mu:49 */
+function reportNotStored(x: ReplicatorWork, request: RequestKey): void {
+  const { state } = x
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: NotStored$({ kind: 'NotStored', ring: state.synced, asker: request.asker, id: request.id }),
+  }))
 }
 
 /**
@@ -1639,13 +1752,13 @@ function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void 
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(60, foreign)) {
+  if (x.asked(69, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(61, !same(given2, before2))) {
+  } else if (x.asked(70, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(62, conflict)) {
+    if (x.asked(71, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
@@ -1660,7 +1773,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(63, size(state.discarded) !== 0)) {
+  if (x.asked(72, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: KeepsAside$({
@@ -1671,7 +1784,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
       }),
     }))
   }
-  state.founders = x.wrote(64, foundingNodes(x))
+  state.founders = x.wrote(73, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
@@ -1682,20 +1795,20 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
 /** spec/cluster/replication/adoption.mu:52 */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(65, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(74, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:208) */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:212) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(66, List.of<Configuration>(now))
+  state.loaded = x.wrote(75, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(67, state.phase === 'Accepting')) {
+  if (x.asked(76, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
 
-/** spec/cluster/replication.mu:328 */
+/** spec/cluster/replication.mu:332 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1703,15 +1816,15 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: Asked$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '329:52').order,
-      base: valueAt(state.pending, id, '329:77').base,
+      order: valueAt(state.pending, id, '333:52').order,
+      base: valueAt(state.pending, id, '333:77').base,
     }),
   }))
 }
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:334)
+ * (spec/cluster/replication.mu:338)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -1721,21 +1834,21 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(68, allowed)) {
+      if (x.asked(77, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(69, allowed)) {
+      if (x.asked(78, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(70, allowed)) {
+      if (x.asked(79, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -1745,80 +1858,80 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(71, !granted)) {
+      if (x.asked(80, !granted)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(72, allowed)) {
+      if (x.asked(81, allowed)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(73, allowed)) {
+  if (x.asked(82, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(74, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(83, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    75,
-    put(state.pending, id, alter(valueAt(state.pending, id, '350:5'), { waiting: state.replicas })),
+    84,
+    put(state.pending, id, alter(valueAt(state.pending, id, '354:5'), { waiting: state.replicas })),
   )
-  if (x.asked(76, !same(revision(x), before2))) {
+  if (x.asked(85, !same(revision(x), before2))) {
     state.pending = x.wrote(
-      77,
-      put(state.pending, id, alter(valueAt(state.pending, id, '351:31'), { revision: revision(x) })),
+      86,
+      put(state.pending, id, alter(valueAt(state.pending, id, '355:31'), { revision: revision(x) })),
     )
   }
-  if (x.asked(78, order.kind === 'Revise')) {
+  if (x.asked(87, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      79,
-      put(state.pending, id, alter(valueAt(state.pending, id, '352:29'), { revision: revision(x) })),
+      88,
+      put(state.pending, id, alter(valueAt(state.pending, id, '356:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    80,
-    put(state.pending, id, alter(valueAt(state.pending, id, '353:5'), { refused: !accepted })),
+    89,
+    put(state.pending, id, alter(valueAt(state.pending, id, '357:5'), { refused: !accepted })),
   )
-  if (x.asked(81, !accepted && !valueAt(state.pending, id, '356:29').repeated)) {
+  if (x.asked(90, !accepted && !valueAt(state.pending, id, '360:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(82, !allowed)) {
+  if (x.asked(91, !allowed)) {
     answer(x, id, false)
   }
 }
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:364)
+ * (spec/cluster/replication.mu:368)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(83, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(92, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(84, size(results) === 0)) {
+  if (x.asked(93, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(85, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(86, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(94, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(95, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(87, edit.resolves)) {
+  if (x.asked(96, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '384:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '388:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -1829,43 +1942,43 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:397)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:401)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(88, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(97, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:405) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:409) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(89, valueAt(state.pending, id, '406:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '407:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(90, put(state.pending, id, alter(valueAt(state.pending, id, '408:5'), { waiting })))
-  if (x.asked(91, size(waiting) === 0)) {
+  if (!x.asked(98, valueAt(state.pending, id, '410:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '411:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(99, put(state.pending, id, alter(valueAt(state.pending, id, '412:5'), { waiting })))
+  if (x.asked(100, size(waiting) === 0)) {
     answer(x, id, true)
   }
 }
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:413)
+ * (spec/cluster/replication.mu:417)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '414:32').refused
-  if (x.asked(92, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '418:32').refused
+  if (x.asked(101, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '416:11').revision
+  const made = valueAt(state.pending, id, '420:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(93, done2 && made.epoch > 0)) {
+      if (x.asked(102, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({ kind: 'Acknowledged', revision: made }))
         break matched
       }
@@ -1875,14 +1988,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(94, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(103, dropKeys(state.pending, setOf<number>([id])))
   x.emit(Answer$({ kind: 'Answer', id, done: done2 }))
 }
 
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:428)
+ * (spec/cluster/replication.mu:432)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -1903,16 +2016,16 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:451 */
+/** spec/cluster/replication.mu:455 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(95, List.of<Configuration>())
-  state.conflicts = x.wrote(96, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(104, List.of<Configuration>())
+  state.conflicts = x.wrote(105, emptyMap<NodeId, List<Revision>>())
 }
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:465)
+ * (spec/cluster/replication.mu:469)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1921,7 +2034,7 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication/storage.mu:61 */
+/** spec/cluster/replication/storage.mu:62 */
 function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): boolean {
   return config.checksStorage &&
     !same(edit.content, Unchanged$({ kind: 'Unchanged' })) &&
@@ -2034,47 +2147,66 @@ function corrected({ state }: ReplicatorReading, given2: Configuration, kept: So
   })
 }
 
-/** spec/cluster/replication/commits.mu:50 */
+/** spec/cluster/replication/commits.mu:52 */
 function ownCommitState(x: ReplicatorReading): CommitState {
   const { state } = x
   return state.commitState ?? presumedCommitted(revision(x))
 }
 
-/** spec/cluster/replication/commits.mu:72 */
+/** spec/cluster/replication/commits.mu:76 */
 function allTrackCommits({ state }: ReplicatorReading): boolean {
   return state.protocol >= commitProtocol && subset(state.replicas, keysOf(state.commitOffers))
 }
 
-/** spec/cluster/replication/commits.mu:74 */
+/** spec/cluster/replication/commits.mu:78 */
 function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
   if (!allTrackCommits(x)) {
     return emptySet<NodeId>()
   }
   const states = dropKeys(state.commitOffers, state.outsiders)
-  return setOf<NodeId>(
-    pairs(states).filter(
-      ([n, one]) => states.values.every(other => older(other.committed, one.revision)) &&
-        upToDate(states).values.some(other2 => other2.usedOn > one.usedOn)
-    ).map(([n, one]) => n),
+  const open = keepPairs(states, (n, one) => states.values.every(other => older(other.committed, one.revision)))
+  const doubtful = setOf<NodeId>(
+    pairs(open).filter(
+      ([n2, one2]) => upToDate(states).values.some(other2 => other2.restored && older(other2.revision, one2.revision))
+    ).map(([n2, one2]) => n2),
+  )
+  return union(
+    doubtful,
+    setOf<NodeId>(
+      pairs(open).filter(
+        ([n3, one3]) => dropKeys(upToDate(states), doubtful).values.some(other3 => other3.usedOn > one3.usedOn)
+      ).map(([n3, one3]) => n3),
+    ),
   )
 }
 
 /**
  * Whether the chosen configuration is this node's own without its abandoned changes, which is no conflict.
- * (spec/cluster/replication/commits.mu:85)
+ * (spec/cluster/replication/commits.mu:92)
  */
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
   return has(withAbandonedChanges(x), self) &&
-    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:87:11'), ownCommitState(x).committed) &&
-    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:88:45'))
+    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:94:11'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:95:45'))
 }
 
-/** spec/cluster/replication/commits.mu:117 */
+/** spec/cluster/replication/commits.mu:127 */
 function awaitsCommit(x: ReplicatorReading): boolean {
   const { state } = x
   return state.committing && !same(ownCommitState(x).committed, revision(x))
+}
+
+/**
+ * `Leases` stores a revocation against nodes that have missed it. If none has, the grant is gone for good.
+ * (spec/cluster/replication/slow-saves.mu:24)
+ */
+function revocationNeedsSave(x: ReplicatorReading, order: Order): boolean {
+  const { config, state } = x
+  return config.awaitsSaves &&
+    order.kind === 'SetTicket' && order.granted === false &&
+    !subset(ringNodesOf(configuration(x).cluster), state.replicas)
 }
 
 /** spec/cluster/replication/adoption.mu:9 */
@@ -2107,38 +2239,38 @@ function newest(x: ReplicatorReading): NodeId {
   return best
 }
 
-/** spec/cluster/replication.mu:184 */
+/** spec/cluster/replication.mu:188 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '184:39')
+  return itemAt(state.loaded, 0, '188:39')
 }
 
-/** spec/cluster/replication.mu:185 */
+/** spec/cluster/replication.mu:189 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '185:29').lineage, 0, '185:29')
+  return itemAt(itemAt(state.loaded, 0, '189:29').lineage, 0, '189:29')
 }
 
-/** spec/cluster/replication.mu:295 */
+/** spec/cluster/replication.mu:299 */
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
   return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
 }
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:392)
+ * (spec/cluster/replication.mu:396)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:424 */
+/** spec/cluster/replication.mu:428 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '424:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '428:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:444)
+ * (spec/cluster/replication.mu:448)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -2155,25 +2287,27 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
     { name: 'comparesDigests', shape: { kind: 'bool' }, optional: true },
     { name: 'checksStorage', shape: { kind: 'bool' }, optional: true },
     { name: 'tracksCommits', shape: { kind: 'bool' }, optional: true },
+    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true },
     { name: 'protocol', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     comparesDigests: () => false,
     checksStorage: () => false,
     tracksCommits: () => false,
+    awaitsSaves: () => false,
     protocol: () => protocolVersion,
   },
   requires: [],
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 54, column: 46, text: 'needsSpaceCheck(edit)' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 55, column: 7, text: 'pending[id].unchecked := replicas', field: 'pending' },
-  /* 2 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 70, column: 10, text: 'phase == Accepting and member in pending[id].unchecked', reason: 'the ring is ending, so the check will be repeated' },
-  /* 3 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
-  /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 72, column: 8, text: 'not enough' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 75, column: 15, text: 'pending[id].unchecked == {}' },
-  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 82, column: 8, text: 'config.checksStorage and isChange' },
+  /* 0 */ { kind: 'where', file: 'spec/cluster/replication/storage.mu', line: 55, column: 46, text: 'needsSpaceCheck(edit)' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 56, column: 7, text: 'pending[id].unchecked := replicas', field: 'pending' },
+  /* 2 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 71, column: 10, text: 'phase == Accepting and member in pending[id].unchecked', reason: 'the ring is ending, so the check will be repeated' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 72, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
+  /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 73, column: 8, text: 'not enough' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 76, column: 15, text: 'pending[id].unchecked == {}' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 83, column: 8, text: 'config.checksStorage and isChange' },
   /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
   /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
   /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 82, column: 5, text: 'home := Some(own.home)', field: 'home' },
@@ -2205,139 +2339,156 @@ const sitesOfReplicator: readonly Site[] = [
   /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 198, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
   /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 212, column: 8, text: 'now != given' },
   /* 37 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 38 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 52, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 53, column: 5, text: 'commitState := now', field: 'commitState' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 60, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 61, column: 5, text: 'committing := false', field: 'committing' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 45 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 68, column: 8, text: 'config.tracksCommits' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 92, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 95, column: 8, text: 'not committing' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 97, column: 15, text: 'holders == []' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 110, column: 8, text: 'committing and hasQuorum' },
-  /* 51 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 120, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 122, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 123, column: 8, text: 'replicas == { self }' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 131, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 132, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 139, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 57 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 140, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 10, text: 'not older(theirs, one.revision)' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 146, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 66 */ { kind: 'assign', file, line: 209, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 67 */ { kind: 'if', file, line: 211, column: 8, text: 'phase == Accepting' },
-  /* 68 */ { kind: 'where', file, line: 339, column: 26, text: 'allowed' },
-  /* 69 */ { kind: 'where', file, line: 340, column: 41, text: 'allowed' },
-  /* 70 */ { kind: 'where', file, line: 341, column: 34, text: 'allowed' },
-  /* 71 */ { kind: 'where', file, line: 345, column: 38, text: 'not granted' },
-  /* 72 */ { kind: 'if', file, line: 346, column: 15, text: 'allowed' },
-  /* 73 */ { kind: 'if', file, line: 348, column: 8, text: 'allowed' },
-  /* 74 */ { kind: 'when', file, line: 349, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 75 */ { kind: 'assign', file, line: 350, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 76 */ { kind: 'if', file, line: 351, column: 8, text: 'revision() != before' },
-  /* 77 */ { kind: 'assign', file, line: 351, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 78 */ { kind: 'if', file, line: 352, column: 8, text: 'order is Revise(_)' },
-  /* 79 */ { kind: 'assign', file, line: 352, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 80 */ { kind: 'assign', file, line: 353, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 81 */ { kind: 'if', file, line: 356, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 82 */ { kind: 'if', file, line: 360, column: 8, text: 'not allowed' },
-  /* 83 */ { kind: 'if', file, line: 366, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 84 */ { kind: 'if', file, line: 371, column: 8, text: 'results == []' },
-  /* 85 */ { kind: 'if', file, line: 375, column: 8, text: 'edit.content == Unchanged' },
-  /* 86 */ { kind: 'if', file, line: 378, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 87 */ { kind: 'if', file, line: 381, column: 8, text: 'edit.resolves' },
-  /* 88 */ { kind: 'when', file, line: 398, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 89 */ { kind: 'when', file, line: 406, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 90 */ { kind: 'assign', file, line: 408, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 91 */ { kind: 'if', file, line: 409, column: 8, text: 'waiting == {}' },
-  /* 92 */ { kind: 'if', file, line: 415, column: 8, text: 'decided and not done' },
-  /* 93 */ { kind: 'where', file, line: 417, column: 24, text: 'done and made.epoch > 0' },
-  /* 94 */ { kind: 'assign', file, line: 420, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 95 */ { kind: 'assign', file, line: 452, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 96 */ { kind: 'assign', file, line: 453, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 97 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
-  /* 100 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 89, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 90, column: 8, text: 'stored' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 63, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 65, column: 8, text: 'description != None or config.tracksCommits' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 65, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'established' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 71, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 108 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 74, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 76, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 5, text: 'established := true', field: 'established' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 48, column: 57, text: 'commitState := Some(commit)', field: 'commitState' },
-  /* 115 */ { kind: 'when', file, line: 188, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 116 */ { kind: 'assign', file, line: 189, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 117 */ { kind: 'assign', file, line: 190, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 118 */ { kind: 'when', file, line: 194, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 119 */ { kind: 'assign', file, line: 195, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 120 */ { kind: 'assign', file, line: 216, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 121 */ { kind: 'assign', file, line: 218, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 122 */ { kind: 'assign', file, line: 219, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 123 */ { kind: 'assign', file, line: 220, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 124 */ { kind: 'assign', file, line: 221, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 125 */ { kind: 'assign', file, line: 222, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 126 */ { kind: 'assign', file, line: 223, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 127 */ { kind: 'assign', file, line: 224, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 128 */ { kind: 'if', file, line: 228, column: 10, text: 'isPerishable(p.order)' },
-  /* 129 */ { kind: 'assign', file, line: 231, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 130 */ { kind: 'when', file, line: 236, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 131 */ { kind: 'if', file, line: 237, column: 8, text: 'diskFull' },
-  /* 132 */ { kind: 'if', file, line: 238, column: 8, text: 'config.comparesDigests' },
-  /* 133 */ { kind: 'where', file, line: 248, column: 37, text: 'ring == synced' },
-  /* 134 */ { kind: 'assign', file, line: 248, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 135 */ { kind: 'where', file, line: 249, column: 59, text: 'ring == synced' },
-  /* 136 */ { kind: 'assign', file, line: 250, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 137 */ { kind: 'when', file, line: 251, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 138 */ { kind: 'assign', file, line: 252, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 139 */ { kind: 'when', file, line: 253, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 140 */ { kind: 'if', file, line: 256, column: 12, text: 'admitted and allHaveIt()' },
-  /* 141 */ { kind: 'if', file, line: 258, column: 19, text: 'admitted and self == newest()' },
-  /* 142 */ { kind: 'assign', file, line: 261, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 143 */ { kind: 'where', file, line: 263, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 144 */ { kind: 'where', file, line: 269, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 145 */ { kind: 'where', file, line: 273, column: 38, text: 'ring == synced and wantsCib' },
-  /* 146 */ { kind: 'assign', file, line: 274, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 147 */ { kind: 'where', file, line: 278, column: 39, text: 'ring == synced' },
-  /* 148 */ { kind: 'assign', file, line: 278, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 149 */ { kind: 'where', file, line: 279, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 150 */ { kind: 'assign', file, line: 280, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 151 */ { kind: 'where', file, line: 281, column: 47, text: 'phase == Accepting' },
-  /* 152 */ { kind: 'where', file, line: 282, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 153 */ { kind: 'where', file, line: 283, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 154 */ { kind: 'where', file, line: 284, column: 36, text: 'ring == synced' },
-  /* 155 */ { kind: 'assign', file, line: 284, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 156 */ { kind: 'where', file, line: 286, column: 42, text: 'ring == synced' },
-  /* 157 */ { kind: 'where', file, line: 290, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 158 */ { kind: 'if', file, line: 299, column: 8, text: 'phase == Syncing' },
-  /* 159 */ { kind: 'assign', file, line: 302, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 160 */ { kind: 'assign', file, line: 303, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 161 */ { kind: 'when', file, line: 304, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 162 */ { kind: 'assign', file, line: 305, column: 5, text: 'served := true', field: 'served' },
-  /* 163 */ { kind: 'if', file, line: 307, column: 8, text: 'revision().ring.seq == 0' },
-  /* 164 */ { kind: 'when', file, line: 318, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 165 */ { kind: 'if', file, line: 319, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 166 */ { kind: 'if', file, line: 320, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 167 */ { kind: 'assign', file, line: 325, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 168 */ { kind: 'if', file, line: 326, column: 8, text: 'phase == Accepting' },
-  /* 169 */ { kind: 'if', file, line: 326, column: 50, text: 'isPerishable(order)' },
-  /* 170 */ { kind: 'assign', file, line: 331, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 38 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 54, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 55, column: 5, text: 'commitState := now', field: 'commitState' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'committing := false', field: 'committing' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 72, column: 8, text: 'config.tracksCommits' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 99, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 8, text: 'not committing' },
+  /* 50 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 104, column: 15, text: 'holders == []' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 120, column: 8, text: 'committing and hasQuorum' },
+  /* 53 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 130, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 132, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 8, text: 'config.awaitsSaves' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 136, column: 8, text: 'replicas == { self }' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 145, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 10, text: 'config.awaitsSaves' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 147, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 155, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 62 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 156, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 10, text: 'not older(theirs, one.revision)' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 162, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 75 */ { kind: 'assign', file, line: 213, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 76 */ { kind: 'if', file, line: 215, column: 8, text: 'phase == Accepting' },
+  /* 77 */ { kind: 'where', file, line: 343, column: 26, text: 'allowed' },
+  /* 78 */ { kind: 'where', file, line: 344, column: 41, text: 'allowed' },
+  /* 79 */ { kind: 'where', file, line: 345, column: 34, text: 'allowed' },
+  /* 80 */ { kind: 'where', file, line: 349, column: 38, text: 'not granted' },
+  /* 81 */ { kind: 'if', file, line: 350, column: 15, text: 'allowed' },
+  /* 82 */ { kind: 'if', file, line: 352, column: 8, text: 'allowed' },
+  /* 83 */ { kind: 'when', file, line: 353, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 84 */ { kind: 'assign', file, line: 354, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 85 */ { kind: 'if', file, line: 355, column: 8, text: 'revision() != before' },
+  /* 86 */ { kind: 'assign', file, line: 355, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 87 */ { kind: 'if', file, line: 356, column: 8, text: 'order is Revise(_)' },
+  /* 88 */ { kind: 'assign', file, line: 356, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 89 */ { kind: 'assign', file, line: 357, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 90 */ { kind: 'if', file, line: 360, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 91 */ { kind: 'if', file, line: 364, column: 8, text: 'not allowed' },
+  /* 92 */ { kind: 'if', file, line: 370, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 93 */ { kind: 'if', file, line: 375, column: 8, text: 'results == []' },
+  /* 94 */ { kind: 'if', file, line: 379, column: 8, text: 'edit.content == Unchanged' },
+  /* 95 */ { kind: 'if', file, line: 382, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 96 */ { kind: 'if', file, line: 385, column: 8, text: 'edit.resolves' },
+  /* 97 */ { kind: 'when', file, line: 402, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 98 */ { kind: 'when', file, line: 410, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 99 */ { kind: 'assign', file, line: 412, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 100 */ { kind: 'if', file, line: 413, column: 8, text: 'waiting == {}' },
+  /* 101 */ { kind: 'if', file, line: 419, column: 8, text: 'decided and not done' },
+  /* 102 */ { kind: 'where', file, line: 421, column: 24, text: 'done and made.epoch > 0' },
+  /* 103 */ { kind: 'assign', file, line: 424, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 104 */ { kind: 'assign', file, line: 456, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 105 */ { kind: 'assign', file, line: 457, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 49, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 90, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 91, column: 8, text: 'stored' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 63, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 65, column: 8, text: 'description != None or config.tracksCommits' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 65, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'established' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 71, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 118 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 74, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
+  /* 120 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 76, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 5, text: 'established := true', field: 'established' },
+  /* 122 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 49, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
+  /* 125 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 126 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 35, column: 10, text: 'stored' },
+  /* 129 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 132 */ { kind: 'when', file, line: 192, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 133 */ { kind: 'assign', file, line: 193, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 134 */ { kind: 'assign', file, line: 194, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 135 */ { kind: 'when', file, line: 198, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 136 */ { kind: 'assign', file, line: 199, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 137 */ { kind: 'assign', file, line: 220, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 138 */ { kind: 'assign', file, line: 222, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 139 */ { kind: 'assign', file, line: 223, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 140 */ { kind: 'assign', file, line: 224, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 141 */ { kind: 'assign', file, line: 225, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 142 */ { kind: 'assign', file, line: 226, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 143 */ { kind: 'assign', file, line: 227, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 144 */ { kind: 'assign', file, line: 228, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 145 */ { kind: 'if', file, line: 232, column: 10, text: 'isPerishable(p.order)' },
+  /* 146 */ { kind: 'assign', file, line: 235, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 147 */ { kind: 'when', file, line: 240, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 148 */ { kind: 'if', file, line: 241, column: 8, text: 'diskFull' },
+  /* 149 */ { kind: 'if', file, line: 242, column: 8, text: 'config.comparesDigests' },
+  /* 150 */ { kind: 'where', file, line: 252, column: 37, text: 'ring == synced' },
+  /* 151 */ { kind: 'assign', file, line: 252, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 152 */ { kind: 'where', file, line: 253, column: 59, text: 'ring == synced' },
+  /* 153 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 154 */ { kind: 'when', file, line: 255, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 155 */ { kind: 'assign', file, line: 256, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 156 */ { kind: 'when', file, line: 257, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 157 */ { kind: 'if', file, line: 260, column: 12, text: 'admitted and allHaveIt()' },
+  /* 158 */ { kind: 'if', file, line: 262, column: 19, text: 'admitted and self == newest()' },
+  /* 159 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 160 */ { kind: 'where', file, line: 267, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 161 */ { kind: 'where', file, line: 273, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 162 */ { kind: 'where', file, line: 277, column: 38, text: 'ring == synced and wantsCib' },
+  /* 163 */ { kind: 'assign', file, line: 278, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 164 */ { kind: 'where', file, line: 282, column: 39, text: 'ring == synced' },
+  /* 165 */ { kind: 'assign', file, line: 282, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 166 */ { kind: 'where', file, line: 283, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 167 */ { kind: 'assign', file, line: 284, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 168 */ { kind: 'where', file, line: 285, column: 47, text: 'phase == Accepting' },
+  /* 169 */ { kind: 'where', file, line: 286, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 170 */ { kind: 'where', file, line: 287, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 171 */ { kind: 'where', file, line: 288, column: 36, text: 'ring == synced' },
+  /* 172 */ { kind: 'assign', file, line: 288, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 173 */ { kind: 'where', file, line: 290, column: 42, text: 'ring == synced' },
+  /* 174 */ { kind: 'where', file, line: 294, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 175 */ { kind: 'if', file, line: 303, column: 8, text: 'phase == Syncing' },
+  /* 176 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 177 */ { kind: 'assign', file, line: 307, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 178 */ { kind: 'when', file, line: 308, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 179 */ { kind: 'assign', file, line: 309, column: 5, text: 'served := true', field: 'served' },
+  /* 180 */ { kind: 'if', file, line: 311, column: 8, text: 'revision().ring.seq == 0' },
+  /* 181 */ { kind: 'when', file, line: 322, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 182 */ { kind: 'if', file, line: 323, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 183 */ { kind: 'if', file, line: 324, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 184 */ { kind: 'assign', file, line: 329, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 185 */ { kind: 'if', file, line: 330, column: 8, text: 'phase == Accepting' },
+  /* 186 */ { kind: 'if', file, line: 330, column: 50, text: 'isPerishable(order)' },
+  /* 187 */ { kind: 'assign', file, line: 335, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2378,6 +2529,8 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'reportedRevision', shape: { kind: 'option', of: RevisionShape }, durable: false },
     { name: 'storedRevisions', shape: { kind: 'map', key: { kind: 'node' }, of: RevisionShape }, durable: false },
     { name: 'uncommitted', shape: { kind: 'list', of: UncommittedShape }, durable: false },
+    { name: 'unsavedRevisions', shape: { kind: 'list', of: RevisionShape }, durable: false },
+    { name: 'unsavedRevocations', shape: { kind: 'list', of: RequestKeyShape }, durable: false },
   ],
   fresh: freshOfReplicator,
   react: reactOfReplicator,
@@ -2395,6 +2548,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | RosterIs
     | SupplyCib
     | CommitStateLoaded
+    | SaveEnded
     | CibLoaded
     | FirstCib
     | Transitional
@@ -2416,6 +2570,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | NodesCorrected
     | Revised
     | SaveCommitState
+    | AwaitSave
     | Superseded
     | Discarded
     | Synchronized
@@ -2434,7 +2589,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: 'b26c29b3d2d617f60646eafbfe8a71786ffb0fac53c2c8ab9409cf65bcf6ec23',
+  hash: '1e866520fe09744cb1da6f0a91ab20ee5598c6a0297c1daf3bd4af650e1db0eb',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,
@@ -2450,6 +2605,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     RosterIsShape,
     SupplyCibShape,
     CommitStateLoadedShape,
+    SaveEndedShape,
     CibLoadedShape,
     FirstCibShape,
     TransitionalShape,
@@ -2474,6 +2630,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     NodesCorrectedShape,
     RevisedShape,
     SaveCommitStateShape,
+    AwaitSaveShape,
     SupersededShape,
     DiscardedShape,
     SynchronizedShape,

@@ -25,9 +25,15 @@ export type Revision = Rec & { readonly ring: Ring; readonly epoch: number }
 /**
  * A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows all members of
  * a ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
- * (spec/cluster/revisions.mu:35)
+ * `restored`: it was read from disk since then, so a crash may have lost a later `usedOn`.
+ * (spec/cluster/revisions.mu:36)
  */
-export type CommitState = Rec & { readonly revision: Revision; readonly committed: Revision; readonly usedOn: number }
+export type CommitState = Rec & {
+  readonly revision: Revision
+  readonly committed: Revision
+  readonly usedOn: number
+  readonly restored: boolean
+}
 
 export const RevisionShape: RecordShape = {
   kind: 'record',
@@ -44,6 +50,7 @@ export const CommitStateShape: RecordShape = {
     { name: 'revision', shape: RevisionShape },
     { name: 'committed', shape: RevisionShape },
     { name: 'usedOn', shape: { kind: 'int' } },
+    { name: 'restored', shape: { kind: 'bool' } },
   ],
 }
 

@@ -3,7 +3,19 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { append, dropKeys, emptyMap, emptySet, external, get, put, size } from '../../src/core/ops.ts'
+import {
+  append,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  external,
+  get,
+  has,
+  keysOf,
+  put,
+  size,
+  union,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
@@ -17,7 +29,15 @@ import {
 } from '../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../cluster/messages.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type CibWord,
+  CibWordShape,
+} from '../cluster/messages.ts'
+import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -34,8 +54,9 @@ import {
  */
 
 const file = 'spec/cluster/stacks.mu'
-const { div, int, mod, range, sum } = partialOps(file)
+const { div, int, min, mod, range, sum, valueAt } = partialOps(file)
 
+const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
@@ -53,43 +74,59 @@ export const mostParts: number = 10000
 
 /**
  * Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes.
- * (spec/cluster/stacks.mu:32)
+ * (spec/cluster/stacks.mu:33)
  */
 export function written(word: CibWord): string {
   return external('cluster/stacks.written', word)
 }
 
-/** spec/cluster/stacks.mu:33 */
+/** spec/cluster/stacks.mu:34 */
 export function read(body2: string): List<CibWord> {
   return external('cluster/stacks.read', body2)
 }
 
-/** spec/cluster/stacks.mu:34 */
+/** spec/cluster/stacks.mu:35 */
 export function sizeOf(body2: string): number {
   return external('cluster/stacks.sizeOf', body2)
 }
 
 /**
  * The bytes from offset `from` up to `upTo`, or up to the end if that comes first.
- * (spec/cluster/stacks.mu:36)
+ * (spec/cluster/stacks.mu:37)
  */
 export function cut(body2: string, from2: number, upTo: number): string {
   return external('cluster/stacks.cut', body2, from2, upTo)
 }
 
-/** spec/cluster/stacks.mu:37 */
+/** spec/cluster/stacks.mu:38 */
 export function joined(parts: List<string>): string {
   return external('cluster/stacks.joined', parts)
+}
+
+/**
+ * The machine whose durable state this message vouches for. Later messages may overtake it.
+ * (spec/cluster/stacks.mu:50)
+ */
+export function savedBefore(msg: CibWord): string | null {
+  if (msg.kind === 'Noted') return 'Controller'
+  if (msg.kind === 'SwitchOnConsent') return 'FenceScheduler'
+  return null
 }
 
 export interface ControllerWordsConfig {
   /** The fragment size, in bytes. */
   readonly largestPart: number
+  /** Whether the messages of `savedBefore` wait for their saves. Daemons set this. */
+  readonly awaitsSaves: boolean
 }
 
 export interface ControllerWordsState {
   /** For each sender, the fragments received so far of its current message. */
   readonly begun: SortedMap<NodeId, List<string>>
+  /**
+   * The messages that wait for a save, by the number of their `AwaitSave`. These are negative, unlike those of the machines above.
+   */
+  readonly unsaved: SortedMap<number, CibWord>
   readonly armed: SortedSet<Named>
 }
 
@@ -101,6 +138,7 @@ type ControllerWordsWork = Work<ControllerWordsConfig, ControllerWordsState>
 function fresh(): ControllerWordsState {
   return {
     begun: emptyMap<NodeId, List<string>>(),
+    unsaved: emptyMap<number, CibWord>(),
     armed: emptySet(),
   }
 }
@@ -109,6 +147,7 @@ function fresh(): ControllerWordsState {
 function copy(state: ControllerWordsState): Open<ControllerWordsState> {
   return {
     begun: state.begun,
+    unsaved: state.unsaved,
     armed: state.armed,
   }
 }
@@ -118,50 +157,80 @@ function react(name: string): Reaction<ControllerWordsWork> {
   return match<string, Reaction<ControllerWordsWork>>(name)
     .with('start', () => () => {})
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('Regular', () => x => onRegular(x))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/stacks.mu:60 */
+/** spec/cluster/stacks.mu:72 */
 function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
+  const { config, state } = x
+  const owner = savedBefore(msg)
+  matched: {
+    if (owner !== null) {
+      if (x.asked(6, config.awaitsSaves)) {
+        const number2 = int(min(union(keysOf(state.unsaved), setOf<number>([0])), '74:20') - 1, '74:20')
+        state.unsaved = x.wrote(7, put(state.unsaved, number2, msg))
+        x.emit(AwaitSave$({ kind: 'AwaitSave', owner, number: number2 }))
+        break matched
+      }
+    }
+    {
+      multicastMessage(x, msg)
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/stacks.mu:81 */
+function onSaveEnded(x: ControllerWordsWork, { number: number2 }: SaveEnded): void {
+  const { state } = x
+  if (!x.asked(8, has(state.unsaved, number2))) return x.refuse(8) // another machine waits for it
+  multicastMessage(x, valueAt(state.unsaved, number2, '83:22'))
+  state.unsaved = x.wrote(9, dropKeys(state.unsaved, setOf<number>([number2])))
+}
+
+/** spec/cluster/stacks.mu:102 */
+function onRegular(x: ControllerWordsWork): void {
+  const { state } = x
+  state.begun = x.wrote(10, emptyMap<NodeId, List<string>>())
+}
+
+/** spec/cluster/stacks.mu:103 */
+function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
+  // the message is not for the controllers' group
+  if (!x.asked(11, payload.kind === 'GroupMcast')) return x.refuse(11)
+  if (payload.kind === 'GroupMcast') {
+    const { group, pid, body: body2 } = payload
+    if (!x.asked(12, group === controllers)) return x.refuse(12) // the message is not for the controllers' group
+    if (x.asked(13, pid < mostParts)) {
+      deliverBody(x, body2, peer)
+    } else {
+      assemble(x, body2, mod(pid, mostParts, '109:22'), div(pid, mostParts, '109:41'), peer)
+    }
+  } else {}
+}
+
+/** spec/cluster/stacks.mu:86 */
+function multicastMessage(x: ControllerWordsWork, msg: CibWord): void {
   const { config } = x
   const body2 = written(msg)
-  const count = int(div(int(sizeOf(body2) - 1, '62:18'), config.largestPart, '62:17') + 1, '62:17')
-  if (x.asked(5, count === 1)) {
+  const count = int(div(int(sizeOf(body2) - 1, '88:18'), config.largestPart, '88:17') + 1, '88:17')
+  if (x.asked(0, count === 1)) {
     multicastBody(x, 1, body2)
   } else {
-    for (const i of range(0, int(count - 1, '66:22'), '66:16').items) {
+    for (const i of range(0, int(count - 1, '92:22'), '92:16').items) {
       multicastBody(
         x,
-        int(int(count * mostParts, '68:23') + i, '68:23'),
-        cut(body2, int(i * config.largestPart, '68:56'), int(int(i + 1, '68:81') * config.largestPart, '68:80')),
+        int(int(count * mostParts, '94:23') + i, '94:23'),
+        cut(body2, int(i * config.largestPart, '94:56'), int(int(i + 1, '94:81') * config.largestPart, '94:80')),
       )
     }
   }
 }
 
-/** spec/cluster/stacks.mu:76 */
-function onRegular(x: ControllerWordsWork): void {
-  const { state } = x
-  state.begun = x.wrote(6, emptyMap<NodeId, List<string>>())
-}
-
-/** spec/cluster/stacks.mu:77 */
-function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
-  if (!x.asked(7, payload.kind === 'GroupMcast')) return x.refuse(7) // the message is not for the controllers' group
-  if (payload.kind === 'GroupMcast') {
-    const { group, pid, body: body2 } = payload
-    if (!x.asked(8, group === controllers)) return x.refuse(8) // the message is not for the controllers' group
-    if (x.asked(9, pid < mostParts)) {
-      deliverBody(x, body2, peer)
-    } else {
-      assemble(x, body2, mod(pid, mostParts, '83:22'), div(pid, mostParts, '83:41'), peer)
-    }
-  } else {}
-}
-
-/** spec/cluster/stacks.mu:72 */
+/** spec/cluster/stacks.mu:98 */
 function multicastBody(x: ControllerWordsWork, pid: number, body2: string): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -169,22 +238,22 @@ function multicastBody(x: ControllerWordsWork, pid: number, body2: string): void
   }))
 }
 
-/** Adds a fragment, and delivers the message after the last one. (spec/cluster/stacks.mu:87) */
+/** Adds a fragment, and delivers the message after the last one. (spec/cluster/stacks.mu:113) */
 function assemble(x: ControllerWordsWork, body2: string, index: number, count: number, peer: NodeId): void {
   const { state } = x
   const before2 = index === 0 ? List.of<string>() : get(state.begun, peer) ?? List.of<string>()
-  state.begun = x.wrote(0, dropKeys(state.begun, setOf<NodeId>([peer])))
-  if (!x.asked(1, size(before2) === index && index < count)) return // the first fragments were sent on another ring
+  state.begun = x.wrote(1, dropKeys(state.begun, setOf<NodeId>([peer])))
+  if (!x.asked(2, size(before2) === index && index < count)) return // the first fragments were sent on another ring
   // the message exceeds the size limit
-  if (!x.asked(2, sum(before2.items.map(one => sizeOf(one)), '91:10') < largestControllerMessage)) return
-  if (x.asked(3, int(index + 1, '92:8') < count)) {
-    state.begun = x.wrote(4, put(state.begun, peer, append(before2, body2)))
+  if (!x.asked(3, sum(before2.items.map(one => sizeOf(one)), '117:10') < largestControllerMessage)) return
+  if (x.asked(4, int(index + 1, '118:8') < count)) {
+    state.begun = x.wrote(5, put(state.begun, peer, append(before2, body2)))
   } else {
     deliverBody(x, joined(append(before2, body2)), peer)
   }
 }
 
-/** spec/cluster/stacks.mu:98 */
+/** spec/cluster/stacks.mu:124 */
 function deliverBody(x: ControllerWordsWork, body2: string, peer: NodeId): void {
   for (const msg of read(body2).items) {
     x.emit(Announced$({ kind: 'Announced', word: msg, from: peer }))
@@ -194,24 +263,30 @@ function deliverBody(x: ControllerWordsWork, body2: string, peer: NodeId): void 
 const settings: Settings<ControllerWordsConfig> = {
   fields: [
     { name: 'largestPart', shape: { kind: 'int' }, optional: true },
+    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     largestPart: () => 262144,
+    awaitsSaves: () => false,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 89, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
-  /* 1 */ { kind: 'when', file, line: 90, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
-  /* 2 */ { kind: 'when', file, line: 91, column: 10, text: 'sum(sizeOf(one) for one in before) < largestControllerMessage', reason: 'the message exceeds the size limit' },
-  /* 3 */ { kind: 'if', file, line: 92, column: 8, text: 'index + 1 < count' },
-  /* 4 */ { kind: 'assign', file, line: 93, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
-  /* 5 */ { kind: 'if', file, line: 63, column: 8, text: 'count == 1' },
-  /* 6 */ { kind: 'assign', file, line: 76, column: 16, text: 'begun := {}', field: 'begun' },
-  /* 7 */ { kind: 'when', file, line: 78, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
-  /* 8 */ { kind: 'when', file, line: 78, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
-  /* 9 */ { kind: 'if', file, line: 80, column: 8, text: 'pid < mostParts' },
+  /* 0 */ { kind: 'if', file, line: 89, column: 8, text: 'count == 1' },
+  /* 1 */ { kind: 'assign', file, line: 115, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
+  /* 2 */ { kind: 'when', file, line: 116, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
+  /* 3 */ { kind: 'when', file, line: 117, column: 10, text: 'sum(sizeOf(one) for one in before) < largestControllerMessage', reason: 'the message exceeds the size limit' },
+  /* 4 */ { kind: 'if', file, line: 118, column: 8, text: 'index + 1 < count' },
+  /* 5 */ { kind: 'assign', file, line: 119, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
+  /* 6 */ { kind: 'where', file, line: 73, column: 44, text: 'config.awaitsSaves' },
+  /* 7 */ { kind: 'assign', file, line: 75, column: 7, text: 'unsaved[number] := msg', field: 'unsaved' },
+  /* 8 */ { kind: 'when', file, line: 82, column: 10, text: 'number in unsaved', reason: 'another machine waits for it' },
+  /* 9 */ { kind: 'assign', file, line: 84, column: 5, text: 'unsaved := unsaved - { number }', field: 'unsaved' },
+  /* 10 */ { kind: 'assign', file, line: 102, column: 16, text: 'begun := {}', field: 'begun' },
+  /* 11 */ { kind: 'when', file, line: 104, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 12 */ { kind: 'when', file, line: 104, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 13 */ { kind: 'if', file, line: 106, column: 8, text: 'pid < mostParts' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -221,6 +296,7 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'text' } } },
       durable: false,
     },
+    { name: 'unsaved', shape: { kind: 'map', key: { kind: 'int' }, of: CibWordShape }, durable: false },
   ],
   fresh,
   react,
@@ -231,25 +307,25 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
  * Carries the controllers' messages as CPG multicasts. A large message, such as a CIB, is fragmented, and takes the position of its
  * last fragment in the total order. If the ring ends before that, the message is lost, as any message may be in a membership change.
  * `WordsInParts` (cluster/models/fragmentation) checks that fragments of different messages are never combined (`neverMixed`).
- * (spec/cluster/stacks.mu:51)
+ * (spec/cluster/stacks.mu:59)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState, {
-  hears: Announce | Regular | Deliver,
-  emits: Multicast | Announced,
+  hears: Announce | SaveEnded | Regular | Deliver,
+  emits: Multicast | Announced | AwaitSave,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '5bc88daae45ab85308f445b0a4f85a1fda0eba28079c994d496d771d98ec9085',
+  hash: '76b72ff23edd61aa50a05f87926ccce402ba12e634d22a7a4e772e6e460319df',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [AnnounceShape, RegularShape, DeliverShape],
+  hears: [AnnounceShape, SaveEndedShape, RegularShape, DeliverShape],
   sends: [],
-  emits: [MulticastShape, AnnouncedShape],
+  emits: [MulticastShape, AnnouncedShape, AwaitSaveShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

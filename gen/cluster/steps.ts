@@ -1,5 +1,6 @@
 // Written by `npm run gen` from spec/cluster/steps.mu. Do not edit.
 
+import { $delegated } from '../../src/core/delegation.ts'
 import { memoised } from '../../src/core/memo.ts'
 import {
   alter,
@@ -166,7 +167,7 @@ export const defaultOperationTimeout: number = 20000
 
 /** spec/cluster/steps.mu:37 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
-  return stepsIn(runScheduler(cib))
+  return stepsIn($delegated('cluster/steps.runScheduler', runScheduler, cib))
 }
 
 /** Runs the scheduler. (spec/cluster/steps.mu:40) */

@@ -285,7 +285,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '3952e4a6083389efc7475a4dd99ad9abf2b87553ba7713a85944e692f99af113',
+  hash: 'cef43cb0382dd4e480a06194506973a2a6d861d4397b80619c4a3543f943f9e0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -79,6 +79,7 @@ import {
   ToGroupShape,
   later,
 } from '../groups/view-filter-messages.ts'
+import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type GroupMessage,
   type Memory,
@@ -142,15 +143,16 @@ import {
  */
 
 const file = 'spec/groups/view-filter.mu'
-const { int, min, valueAt } = partialOps(file)
+const { int, itemAt, min, valueAt } = partialOps(file)
 
 const Ring$ = maker<Ring>('rep', 'seq')
 const Stamp$ = maker<Stamp>('ring', 'round')
+const Ready$ = maker<GroupMessage>('kind', 'at')
+const Cast$ = maker<Cast>('kind', 'message')
 const Nodes$ = maker<Event>('kind', 'members')
 const Early$ = maker<Early>('ring', 'quorate')
 const Dropped$ = maker<Dropped>('kind', 'bodies')
 const App$ = maker<GroupMessage>('kind', 'view', 'body')
-const Cast$ = maker<Cast>('kind', 'message')
 const Leaves$ = maker<GroupMessage>('kind', 'incarnation')
 const View$ = maker<View>('id', 'members', 'joined', 'left')
 const Enters$ = maker<GroupMessage>('kind')
@@ -162,7 +164,7 @@ const State$ = maker<GroupMessage>('kind', 'report')
 const Judged$ = maker<Judged>('kind', 'at', 'foreign')
 const Blocks$ = maker<Event>('kind', 'reason')
 const Memory$ = maker<Memory>('view', 'members', 'included')
-const Ready$ = maker<GroupMessage>('kind', 'at')
+const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const Installs$ = maker<Event>('kind', 'view')
 const Evicts$ = maker<Event>('kind', 'view', 'cause')
 const QuorumIs$ = maker<Event>('kind', 'quorate')
@@ -186,6 +188,8 @@ export interface ViewFilterConfig {
    * absent, until `NameWinner` confirms that it was fenced.
    */
   readonly uniqueQuorum: boolean
+  /** Whether `Ready` waits for the save of its view (see `totem/saves`). Daemons set this. */
+  readonly awaitsSaves: boolean
 }
 
 export interface ViewFilterState {
@@ -214,6 +218,8 @@ export interface ViewFilterState {
   readonly pending: List<string>
   /** The number of membership events published in this round. */
   readonly position: number
+  /** The exchanges whose view is being saved, oldest first. */
+  readonly unsavedViews: List<Stamp>
   readonly reports: SortedMap<NodeId, Report>
   /** The node whose part an administrator or fencer has chosen to continue. */
   readonly named: NodeId | null
@@ -246,6 +252,7 @@ function fresh({ config, self }: ViewFilterGiven): ViewFilterState {
     closing: false,
     pending: List.of<string>(),
     position: 0,
+    unsavedViews: List.of<Stamp>(),
     reports: emptyMap<NodeId, Report>(),
     named: null,
     reason: 'Nobody',
@@ -273,6 +280,7 @@ function copy(state: ViewFilterState): Open<ViewFilterState> {
     closing: state.closing,
     pending: state.pending,
     position: state.position,
+    unsavedViews: state.unsavedViews,
     reports: state.reports,
     named: state.named,
     reason: state.reason,
@@ -317,6 +325,7 @@ function settle(state: Open<ViewFilterState>, first: ViewFilterState): boolean {
 /** Which handler takes an input of this name, or why none does. */
 function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
   return match<string, Reaction<ViewFilterWork>>(name)
+    .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('start', () => x => onStart(x))
     .with('CameAlong', () => (x, { body }) => onCameAlong(x, body as CameAlong))
     .with('RingInstalled', () => (x, { body }) => onRingInstalled(x, body as RingInstalled))
@@ -330,36 +339,47 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/view-filter.mu:191 */
+/** spec/groups/view-filter.mu:177 */
+function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
+  const { state } = x
+  // another machine waits for it
+  if (!x.asked(50, owner === 'ViewFilter' && size(state.unsavedViews) !== 0)) return x.refuse(50)
+  if (x.asked(51, same(itemAt(state.unsavedViews, 0, '179:8'), state.at))) {
+    x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: itemAt(state.unsavedViews, 0, '179:63') }) }))
+  }
+  state.unsavedViews = x.wrote(52, drop(state.unsavedViews, 1))
+}
+
+/** spec/groups/view-filter.mu:207 */
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
-  if (!x.asked(48, config.enabled)) return x.refuse(48) // this node has no group with views
-  state.incarnation = x.wrote(49, int(state.incarnation + 1, '193:20'))
+  if (!x.asked(53, config.enabled)) return x.refuse(53) // this node has no group with views
+  state.incarnation = x.wrote(54, int(state.incarnation + 1, '209:20'))
 }
 
-/** spec/groups/view-filter.mu:196 */
+/** spec/groups/view-filter.mu:212 */
 function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   const { config, self, state } = x
-  if (!x.asked(50, config.enabled)) return x.refuse(50) // this node has no group with views
-  state.closing = x.wrote(51, true)
-  state.company = x.wrote(52, intersect(state.company, union(along, setOf<NodeId>([self]))))
+  if (!x.asked(55, config.enabled)) return x.refuse(55) // this node has no group with views
+  state.closing = x.wrote(56, true)
+  state.company = x.wrote(57, intersect(state.company, union(along, setOf<NodeId>([self]))))
 }
 
-/** spec/groups/view-filter.mu:203 */
+/** spec/groups/view-filter.mu:219 */
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
-  if (!x.asked(53, config.enabled)) return x.refuse(53) // this node has no group with views
-  state.steady = x.wrote(54, state.steady && state.verdict === true)
-  state.verdict = x.wrote(55, null)
-  state.at = x.wrote(56, Stamp$({ ring, round: 0 }))
-  state.members = x.wrote(57, given(config.participants, it => it === null ? installed : intersect(installed, it)))
-  state.closing = x.wrote(58, false)
-  state.position = x.wrote(59, 0)
+  if (!x.asked(58, config.enabled)) return x.refuse(58) // this node has no group with views
+  state.steady = x.wrote(59, state.steady && state.verdict === true)
+  state.verdict = x.wrote(60, null)
+  state.at = x.wrote(61, Stamp$({ ring, round: 0 }))
+  state.members = x.wrote(62, given(config.participants, it => it === null ? installed : intersect(installed, it)))
+  state.closing = x.wrote(63, false)
+  state.position = x.wrote(64, 0)
   publish(x, Nodes$({ kind: 'Nodes', members: installed }))
   const result = state.early
   matched: {
     if (result !== null) {
-      if (x.asked(60, same(result.ring, ring))) {
+      if (x.asked(65, same(result.ring, ring))) {
         recordQuorum(x, result.quorate)
         break matched
       }
@@ -371,22 +391,22 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
   startExchange(x)
 }
 
-/** spec/groups/view-filter.mu:219 */
+/** spec/groups/view-filter.mu:235 */
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
-  state.early = x.wrote(61, Early$({ ring, quorate }))
-  if (!x.asked(62, same(ring, state.at.ring))) return x.refuse(62) // of another ring
+  state.early = x.wrote(66, Early$({ ring, quorate }))
+  if (!x.asked(67, same(ring, state.at.ring))) return x.refuse(67) // of another ring
   const before2 = state.verdict
   recordQuorum(x, quorate)
-  if (x.asked(63, state.verdict !== before2 && (state.phase === 'Exchanging' || state.phase === 'Blocked'))) {
+  if (x.asked(68, state.verdict !== before2 && (state.phase === 'Exchanging' || state.phase === 'Blocked'))) {
     report(x)
   }
 }
 
-/** spec/groups/view-filter.mu:245 */
+/** spec/groups/view-filter.mu:261 */
 function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   const { self, state } = x
-  if (!x.asked(64, takesPart(x, peer))) return x.refuse(64) // the sender is not a participant
+  if (!x.asked(69, takesPart(x, peer))) return x.refuse(69) // the sender is not a participant
   if (message.kind === 'State') {
     const { report: r } = message
     receiveReport(x, peer, r)
@@ -400,7 +420,7 @@ function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
     nextRound(x)
   } else if (message.kind === 'Leaves') {
     const { incarnation: which } = message
-    if (x.asked(65, peer === self && which === state.incarnation)) {
+    if (x.asked(70, peer === self && which === state.incarnation)) {
       completeLeave(x)
     }
     nextRound(x)
@@ -410,17 +430,17 @@ function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   }
 }
 
-/** spec/groups/view-filter.mu:317 */
+/** spec/groups/view-filter.mu:333 */
 function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   const { state } = x
-  if (x.asked(66, state.standing === 'Evicted' || state.standing === 'Left')) {
+  if (x.asked(71, state.standing === 'Evicted' || state.standing === 'Left')) {
     x.emit(Dropped$({ kind: 'Dropped', bodies: List.of<string>(body2) }))
   } else {
-    state.pending = x.wrote(67, append(state.pending, body2))
+    state.pending = x.wrote(72, append(state.pending, body2))
     const v = state.view
     matched: {
       if (v !== null) {
-        if (x.asked(68, state.phase === 'Stable' && !state.closing)) {
+        if (x.asked(73, state.phase === 'Stable' && !state.closing)) {
           x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }) }))
           break matched
         }
@@ -433,33 +453,33 @@ function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   }
 }
 
-/** spec/groups/view-filter.mu:329 */
+/** spec/groups/view-filter.mu:345 */
 function onLeaveGroup(x: ViewFilterWork): void {
   const { state } = x
   // it is not in the group
-  if (!x.asked(69, state.standing === 'Clean' || state.standing === 'Active')) return x.refuse(69)
+  if (!x.asked(74, state.standing === 'Clean' || state.standing === 'Active')) return x.refuse(74)
   x.emit(Cast$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: state.incarnation }) }))
 }
 
 /**
  * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
- * any view stored after its own. (spec/groups/view-filter.mu:336)
+ * any view stored after its own. (spec/groups/view-filter.mu:352)
  */
 function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   const { self, state } = x
-  if (!x.asked(70, state.standing === 'Left')) return x.refuse(70) // only a process that left can rejoin
-  state.standing = x.wrote(71, 'Active')
+  if (!x.asked(75, state.standing === 'Left')) return x.refuse(75) // only a process that left can rejoin
+  state.standing = x.wrote(76, 'Active')
   const v = state.view
   matched: {
     if (v !== null) {
-      if (x.asked(72, same(v.id, id))) {
+      if (x.asked(77, same(v.id, id))) {
         x.ignore('the view that this node knows')
         break matched
       }
     }
     {
       state.view = x.wrote(
-        73,
+        78,
         View$({ id, members: emptyMap<NodeId, number>(), joined: emptySet<NodeId>(), left: emptySet<NodeId>() }),
       )
       break matched
@@ -468,8 +488,8 @@ function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   const m = state.memory
   matched2: {
     if (m !== null) {
-      if (x.asked(74, later(m.view, id))) {
-        state.memory = x.wrote(75, alter(m, { included: false }))
+      if (x.asked(79, later(m.view, id))) {
+        state.memory = x.wrote(80, alter(m, { included: false }))
         break matched2
       }
     }
@@ -477,38 +497,38 @@ function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
       break matched2
     }
   }
-  state.company = x.wrote(76, setOf<NodeId>([self]))
-  state.steady = x.wrote(77, false)
+  state.company = x.wrote(81, setOf<NodeId>([self]))
+  state.steady = x.wrote(82, false)
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:349 */
+/** spec/groups/view-filter.mu:365 */
 function onRestarted(x: ViewFilterWork): void {
   const { state } = x
-  state.incarnation = x.wrote(78, int(state.incarnation + 1, '350:20'))
-  state.standing = x.wrote(79, 'Clean')
-  state.view = x.wrote(80, null)
-  state.company = x.wrote(81, emptySet<NodeId>())
-  state.steady = x.wrote(82, false)
+  state.incarnation = x.wrote(83, int(state.incarnation + 1, '366:20'))
+  state.standing = x.wrote(84, 'Clean')
+  state.view = x.wrote(85, null)
+  state.company = x.wrote(86, emptySet<NodeId>())
+  state.steady = x.wrote(87, false)
   dropPending(x)
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:359 */
+/** spec/groups/view-filter.mu:375 */
 function onName(x: ViewFilterWork, { winner: who }: Name): void {
   const { state } = x
-  if (!x.asked(83, state.phase === 'Blocked')) return x.refuse(83) // nothing is blocked here
+  if (!x.asked(88, state.phase === 'Blocked')) return x.refuse(88) // nothing is blocked here
   x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: state.at, winner: who }) }))
 }
 
-/** spec/groups/view-filter.mu:117 */
+/** spec/groups/view-filter.mu:122 */
 function publish(x: ViewFilterWork, event: Event): void {
   const { state } = x
-  state.position = x.wrote(0, int(state.position + 1, '118:17'))
+  state.position = x.wrote(0, int(state.position + 1, '123:17'))
   x.emit(Published$({ kind: 'Published', position: Position$({ at: state.at, position: state.position }), event }))
 }
 
-/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:123) */
+/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:128) */
 function startExchange(x: ViewFilterWork): void {
   const { state } = x
   x.become(1, 'Exchanging')
@@ -521,7 +541,7 @@ function startExchange(x: ViewFilterWork): void {
 
 /**
  * Multicasts this node's report, once both the ring and its quorum result are known.
- * (spec/groups/view-filter.mu:133)
+ * (spec/groups/view-filter.mu:138)
  */
 function report(x: ViewFilterWork): void {
   const { state } = x
@@ -549,10 +569,10 @@ function report(x: ViewFilterWork): void {
 
 /**
  * Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors: its `foreign` lists the dirty
- * nodes outside this node's part. (spec/groups/view-filter.mu:140)
+ * nodes outside this node's part. (spec/groups/view-filter.mu:145)
  */
 function decideExchange(x: ViewFilterWork): void {
-  const { self, state } = x
+  const { config, self, state } = x
   if (!x.asked(7, subset(state.members, keysOf(state.reports)))) return // some members have not reported
   const it = outcome(x)
   if (it.kind === 'Waits') {
@@ -578,78 +598,83 @@ function decideExchange(x: ViewFilterWork): void {
       }),
     )
     x.emit(Judged$({ kind: 'Judged', at: state.at, foreign: foreign(x) }))
-    x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: state.at }) }))
+    if (x.asked(16, config.awaitsSaves)) {
+      state.unsavedViews = x.wrote(17, append(state.unsavedViews, state.at))
+      x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'ViewFilter', number: 0 }))
+    } else {
+      x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: state.at }) }))
+    }
   }
 }
 
-/** spec/groups/view-filter.mu:167 */
+/** spec/groups/view-filter.mu:183 */
 function installOrEvict(x: ViewFilterWork, coming: View): void {
   const { self, state } = x
-  x.become(16, 'Stable')
-  if (x.asked(17, get(coming.members, self) === state.incarnation)) {
-    state.view = x.wrote(18, coming)
-    state.standing = x.wrote(19, 'Active')
-    state.company = x.wrote(20, state.members)
-    state.steady = x.wrote(21, state.verdict === true)
+  x.become(18, 'Stable')
+  if (x.asked(19, get(coming.members, self) === state.incarnation)) {
+    state.view = x.wrote(20, coming)
+    state.standing = x.wrote(21, 'Active')
+    state.company = x.wrote(22, state.members)
+    state.steady = x.wrote(23, state.verdict === true)
     publish(x, Installs$({ kind: 'Installs', view: coming }))
     for (const body2 of state.pending.items) {
       x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }) }))
     }
-  } else if (x.asked(22, state.standing === 'Active')) {
-    state.standing = x.wrote(23, 'Evicted')
+  } else if (x.asked(24, state.standing === 'Active')) {
+    state.standing = x.wrote(25, 'Evicted')
     publish(x, Evicts$({ kind: 'Evicts', view: coming, cause: state.cause }))
     dropPending(x)
   }
 }
 
-/** Reports the pending messages as dropped. (spec/groups/view-filter.mu:184) */
+/** Reports the pending messages as dropped. (spec/groups/view-filter.mu:200) */
 function dropPending(x: ViewFilterWork): void {
   const { state } = x
-  if (x.asked(24, size(state.pending) !== 0)) {
+  if (x.asked(26, size(state.pending) !== 0)) {
     x.emit(Dropped$({ kind: 'Dropped', bodies: state.pending }))
   }
-  state.pending = x.wrote(25, List.of<string>())
+  state.pending = x.wrote(27, List.of<string>())
 }
 
-/** spec/groups/view-filter.mu:227 */
+/** spec/groups/view-filter.mu:243 */
 function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
   const { state } = x
   const quorate = ringQuorate && mostTakePart(x)
-  state.verdict = x.wrote(26, quorate)
-  state.early = x.wrote(27, null)
-  state.steady = x.wrote(28, state.steady && quorate)
+  state.verdict = x.wrote(28, quorate)
+  state.early = x.wrote(29, null)
+  state.steady = x.wrote(30, state.steady && quorate)
   publish(x, QuorumIs$({ kind: 'QuorumIs', quorate }))
 }
 
 /**
  * Completes this process's leave. A process that was evicted in the meantime stays evicted.
- * (spec/groups/view-filter.mu:261)
+ * (spec/groups/view-filter.mu:277)
  */
 function completeLeave(x: ViewFilterWork): void {
   const { state } = x
-  if (x.asked(29, state.standing !== 'Evicted')) {
-    state.standing = x.wrote(30, 'Left')
+  if (x.asked(31, state.standing !== 'Evicted')) {
+    state.standing = x.wrote(32, 'Left')
     dropPending(x)
   }
   x.emit(Gone$({ kind: 'Gone' }))
 }
 
-/** spec/groups/view-filter.mu:269 */
+/** spec/groups/view-filter.mu:285 */
 function receiveReport(x: ViewFilterWork, peer: NodeId, r: Report): void {
   const { state } = x
-  if (!x.asked(31, same(r.at, state.at))) return // the message belongs to another exchange
-  if (!x.asked(32, state.phase === 'Exchanging' || state.phase === 'Blocked')) return // decided
-  state.reports = x.wrote(33, put(state.reports, peer, r))
+  if (!x.asked(33, same(r.at, state.at))) return // the message belongs to another exchange
+  if (!x.asked(34, state.phase === 'Exchanging' || state.phase === 'Blocked')) return // decided
+  state.reports = x.wrote(35, put(state.reports, peer, r))
   decideExchange(x)
 }
 
-/** spec/groups/view-filter.mu:276 */
+/** spec/groups/view-filter.mu:292 */
 function receiveReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   const { state } = x
-  if (!x.asked(34, same(stamp, state.at))) return // the message belongs to another exchange
-  if (!x.asked(35, state.phase === 'Installing')) return // not asked
-  state.ready = x.wrote(36, union(state.ready, setOf<NodeId>([peer])))
-  if (x.asked(37, subset(state.members, state.ready))) {
+  if (!x.asked(36, same(stamp, state.at))) return // the message belongs to another exchange
+  if (!x.asked(37, state.phase === 'Installing')) return // not asked
+  state.ready = x.wrote(38, union(state.ready, setOf<NodeId>([peer])))
+  if (x.asked(39, subset(state.members, state.ready))) {
     const coming = state.next
     if (coming !== null) {
       installOrEvict(x, coming)
@@ -657,41 +682,41 @@ function receiveReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   }
 }
 
-/** spec/groups/view-filter.mu:285 */
+/** spec/groups/view-filter.mu:301 */
 function receiveWinner(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
   const { state } = x
-  if (!x.asked(38, same(stamp, state.at) && state.phase === 'Blocked')) return // no decision is pending
+  if (!x.asked(40, same(stamp, state.at) && state.phase === 'Blocked')) return // no decision is pending
   // the named node has no state to continue from
   if (!x.asked(
-    39,
+    41,
     given(
       get(state.reports, who),
       it => it === null ? false : it.standing === 'Active' || it.standing === 'Clean' && size(active(x)) === 0,
     ),
   )) return
-  state.named = x.wrote(40, who)
+  state.named = x.wrote(42, who)
   decideExchange(x)
 }
 
 /**
  * Starts another exchange on the same ring, because a process entered or left.
- * (spec/groups/view-filter.mu:297)
+ * (spec/groups/view-filter.mu:313)
  */
 function nextRound(x: ViewFilterWork): void {
   const { state } = x
-  if (!x.asked(41, size(state.members) !== 0)) return // there is no ring yet
-  state.at = x.wrote(42, alter(state.at, { round: int(state.at.round + 1, '299:28') }))
-  state.position = x.wrote(43, 0)
+  if (!x.asked(43, size(state.members) !== 0)) return // there is no ring yet
+  state.at = x.wrote(44, alter(state.at, { round: int(state.at.round + 1, '315:28') }))
+  state.position = x.wrote(45, 0)
   startExchange(x)
 }
 
-/** spec/groups/view-filter.mu:304 */
+/** spec/groups/view-filter.mu:320 */
 function receiveMessage(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
-  if (!x.asked(44, state.phase === 'Stable' && state.standing === 'Active')) return // no view is open
-  if (!x.asked(45, given(state.view, it => it === null ? false : same(it.id, id)))) return // sent in another view
-  if (x.asked(46, peer === self)) {
-    state.pending = x.wrote(47, drop(state.pending, 1))
+  if (!x.asked(46, state.phase === 'Stable' && state.standing === 'Active')) return // no view is open
+  if (!x.asked(47, given(state.view, it => it === null ? false : same(it.id, id)))) return // sent in another view
+  if (x.asked(48, peer === self)) {
+    state.pending = x.wrote(49, drop(state.pending, 1))
   }
   x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer }))
 }
@@ -934,7 +959,7 @@ function viewOf(
 
 /**
  * Any two quorums must share a node that stores views, so a majority of the participants is required too.
- * (spec/groups/view-filter.mu:236)
+ * (spec/groups/view-filter.mu:252)
  */
 function mostTakePart({ config, state }: ViewFilterReading): boolean {
   const all = config.participants
@@ -942,7 +967,7 @@ function mostTakePart({ config, state }: ViewFilterReading): boolean {
   return 2 * size(state.members) > size(all)
 }
 
-/** spec/groups/view-filter.mu:240 */
+/** spec/groups/view-filter.mu:256 */
 function takesPart({ config }: ViewFilterGiven, peer: NodeId): boolean {
   const all = config.participants
   if (all === null) return true
@@ -955,12 +980,14 @@ const settings: Settings<ViewFilterConfig> = {
     { name: 'participants', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } }, optional: true },
     { name: 'present', shape: { kind: 'bool' }, optional: true },
     { name: 'uniqueQuorum', shape: { kind: 'bool' }, optional: true },
+    { name: 'awaitsSaves', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     enabled: () => false,
     participants: () => null,
     present: () => true,
     uniqueQuorum: () => true,
+    awaitsSaves: () => false,
   },
   requires: [
     {
@@ -971,90 +998,95 @@ const settings: Settings<ViewFilterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 118, column: 5, text: 'position := position + 1', field: 'position' },
-  /* 1 */ { kind: 'assign', file, line: 124, column: 5, text: 'become Exchanging', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 125, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 3 */ { kind: 'assign', file, line: 126, column: 5, text: 'named := None', field: 'named' },
-  /* 4 */ { kind: 'assign', file, line: 127, column: 5, text: 'next := None', field: 'next' },
-  /* 5 */ { kind: 'assign', file, line: 128, column: 5, text: 'ready := {}', field: 'ready' },
-  /* 6 */ { kind: 'when', file, line: 134, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
-  /* 7 */ { kind: 'when', file, line: 141, column: 10, text: 'members subset keys(reports)', reason: 'some members have not reported' },
-  /* 8 */ { kind: 'if', file, line: 145, column: 12, text: 'phase != Blocked or why != reason' },
-  /* 9 */ { kind: 'assign', file, line: 146, column: 9, text: 'become Blocked', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 147, column: 9, text: 'reason := why', field: 'reason' },
-  /* 11 */ { kind: 'assign', file, line: 150, column: 9, text: 'cause := whyNot()', field: 'cause' },
-  /* 12 */ { kind: 'assign', file, line: 151, column: 9, text: 'become Installing', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 152, column: 9, text: 'next := Some(coming)', field: 'next' },
-  /* 14 */ { kind: 'assign', file, line: 153, column: 9, text: 'ready := {}', field: 'ready' },
-  /* 15 */ { kind: 'assign', file, line: 154, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
-  /* 16 */ { kind: 'assign', file, line: 168, column: 5, text: 'become Stable', field: 'phase' },
-  /* 17 */ { kind: 'if', file, line: 169, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
-  /* 18 */ { kind: 'assign', file, line: 170, column: 7, text: 'view := Some(coming)', field: 'view' },
-  /* 19 */ { kind: 'assign', file, line: 171, column: 7, text: 'standing := Active', field: 'standing' },
-  /* 20 */ { kind: 'assign', file, line: 172, column: 7, text: 'company := members', field: 'company' },
-  /* 21 */ { kind: 'assign', file, line: 173, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
-  /* 22 */ { kind: 'if', file, line: 176, column: 15, text: 'standing == Active' },
-  /* 23 */ { kind: 'assign', file, line: 177, column: 7, text: 'standing := Evicted', field: 'standing' },
-  /* 24 */ { kind: 'if', file, line: 185, column: 8, text: 'pending != []' },
-  /* 25 */ { kind: 'assign', file, line: 186, column: 5, text: 'pending := []', field: 'pending' },
-  /* 26 */ { kind: 'assign', file, line: 229, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
-  /* 27 */ { kind: 'assign', file, line: 230, column: 5, text: 'early := None', field: 'early' },
-  /* 28 */ { kind: 'assign', file, line: 231, column: 5, text: 'steady := steady and quorate', field: 'steady' },
-  /* 29 */ { kind: 'if', file, line: 262, column: 8, text: 'standing != Evicted' },
-  /* 30 */ { kind: 'assign', file, line: 263, column: 7, text: 'standing := Left', field: 'standing' },
-  /* 31 */ { kind: 'when', file, line: 270, column: 10, text: 'r.at == at', reason: 'the message belongs to another exchange' },
-  /* 32 */ { kind: 'when', file, line: 271, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
-  /* 33 */ { kind: 'assign', file, line: 272, column: 5, text: 'reports[peer] := r', field: 'reports' },
-  /* 34 */ { kind: 'when', file, line: 277, column: 10, text: 'stamp == at', reason: 'the message belongs to another exchange' },
-  /* 35 */ { kind: 'when', file, line: 278, column: 10, text: 'phase == Installing', reason: 'not asked' },
-  /* 36 */ { kind: 'assign', file, line: 279, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
-  /* 37 */ { kind: 'if', file, line: 280, column: 8, text: 'members subset ready' },
-  /* 38 */ { kind: 'when', file, line: 286, column: 10, text: 'stamp == at and phase == Blocked', reason: 'no decision is pending' },
-  /* 39 */ { kind: 'when', file, line: 287, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'the named node has no state to continue from' },
-  /* 40 */ { kind: 'assign', file, line: 292, column: 5, text: 'named := Some(who)', field: 'named' },
-  /* 41 */ { kind: 'when', file, line: 298, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 42 */ { kind: 'assign', file, line: 299, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
-  /* 43 */ { kind: 'assign', file, line: 300, column: 5, text: 'position := 0', field: 'position' },
-  /* 44 */ { kind: 'when', file, line: 305, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
-  /* 45 */ { kind: 'when', file, line: 306, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
-  /* 46 */ { kind: 'if', file, line: 311, column: 8, text: 'peer == self' },
-  /* 47 */ { kind: 'assign', file, line: 311, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
-  /* 48 */ { kind: 'when', file, line: 192, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 49 */ { kind: 'assign', file, line: 193, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 50 */ { kind: 'when', file, line: 197, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 51 */ { kind: 'assign', file, line: 198, column: 5, text: 'closing := true', field: 'closing' },
-  /* 52 */ { kind: 'assign', file, line: 200, column: 5, text: 'company := company & (along + { self })', field: 'company' },
-  /* 53 */ { kind: 'when', file, line: 204, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 54 */ { kind: 'assign', file, line: 205, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
-  /* 55 */ { kind: 'assign', file, line: 206, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 56 */ { kind: 'assign', file, line: 207, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
-  /* 57 */ { kind: 'assign', file, line: 208, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
-  /* 58 */ { kind: 'assign', file, line: 212, column: 5, text: 'closing := false', field: 'closing' },
-  /* 59 */ { kind: 'assign', file, line: 213, column: 5, text: 'position := 0', field: 'position' },
-  /* 60 */ { kind: 'where', file, line: 215, column: 34, text: 'result.ring == ring' },
-  /* 61 */ { kind: 'assign', file, line: 220, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
-  /* 62 */ { kind: 'when', file, line: 221, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
-  /* 63 */ { kind: 'if', file, line: 224, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
-  /* 64 */ { kind: 'when', file, line: 246, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
-  /* 65 */ { kind: 'if', file, line: 253, column: 12, text: 'peer == self and which == incarnation' },
-  /* 66 */ { kind: 'if', file, line: 318, column: 8, text: 'standing == Evicted or standing == Left' },
-  /* 67 */ { kind: 'assign', file, line: 321, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
-  /* 68 */ { kind: 'where', file, line: 323, column: 23, text: 'phase == Stable and not closing' },
-  /* 69 */ { kind: 'when', file, line: 330, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
-  /* 70 */ { kind: 'when', file, line: 337, column: 10, text: 'standing == Left', reason: 'only a process that left can rejoin' },
-  /* 71 */ { kind: 'assign', file, line: 338, column: 5, text: 'standing := Active', field: 'standing' },
-  /* 72 */ { kind: 'where', file, line: 340, column: 21, text: 'v.id == id' },
-  /* 73 */ { kind: 'assign', file, line: 341, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
-  /* 74 */ { kind: 'where', file, line: 343, column: 30, text: 'later(m.view, id)' },
-  /* 75 */ { kind: 'assign', file, line: 343, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
-  /* 76 */ { kind: 'assign', file, line: 344, column: 5, text: 'company := { self }', field: 'company' },
-  /* 77 */ { kind: 'assign', file, line: 345, column: 5, text: 'steady := false', field: 'steady' },
-  /* 78 */ { kind: 'assign', file, line: 350, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 79 */ { kind: 'assign', file, line: 351, column: 5, text: 'standing := Clean', field: 'standing' },
-  /* 80 */ { kind: 'assign', file, line: 352, column: 5, text: 'view := None', field: 'view' },
-  /* 81 */ { kind: 'assign', file, line: 353, column: 5, text: 'company := {}', field: 'company' },
-  /* 82 */ { kind: 'assign', file, line: 354, column: 5, text: 'steady := false', field: 'steady' },
-  /* 83 */ { kind: 'when', file, line: 360, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
+  /* 0 */ { kind: 'assign', file, line: 123, column: 5, text: 'position := position + 1', field: 'position' },
+  /* 1 */ { kind: 'assign', file, line: 129, column: 5, text: 'become Exchanging', field: 'phase' },
+  /* 2 */ { kind: 'assign', file, line: 130, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 3 */ { kind: 'assign', file, line: 131, column: 5, text: 'named := None', field: 'named' },
+  /* 4 */ { kind: 'assign', file, line: 132, column: 5, text: 'next := None', field: 'next' },
+  /* 5 */ { kind: 'assign', file, line: 133, column: 5, text: 'ready := {}', field: 'ready' },
+  /* 6 */ { kind: 'when', file, line: 139, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
+  /* 7 */ { kind: 'when', file, line: 146, column: 10, text: 'members subset keys(reports)', reason: 'some members have not reported' },
+  /* 8 */ { kind: 'if', file, line: 150, column: 12, text: 'phase != Blocked or why != reason' },
+  /* 9 */ { kind: 'assign', file, line: 151, column: 9, text: 'become Blocked', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 152, column: 9, text: 'reason := why', field: 'reason' },
+  /* 11 */ { kind: 'assign', file, line: 155, column: 9, text: 'cause := whyNot()', field: 'cause' },
+  /* 12 */ { kind: 'assign', file, line: 156, column: 9, text: 'become Installing', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 157, column: 9, text: 'next := Some(coming)', field: 'next' },
+  /* 14 */ { kind: 'assign', file, line: 158, column: 9, text: 'ready := {}', field: 'ready' },
+  /* 15 */ { kind: 'assign', file, line: 159, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
+  /* 16 */ { kind: 'if', file, line: 167, column: 12, text: 'config.awaitsSaves' },
+  /* 17 */ { kind: 'assign', file, line: 168, column: 11, text: 'unsavedViews := append(unsavedViews, at)', field: 'unsavedViews' },
+  /* 18 */ { kind: 'assign', file, line: 184, column: 5, text: 'become Stable', field: 'phase' },
+  /* 19 */ { kind: 'if', file, line: 185, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
+  /* 20 */ { kind: 'assign', file, line: 186, column: 7, text: 'view := Some(coming)', field: 'view' },
+  /* 21 */ { kind: 'assign', file, line: 187, column: 7, text: 'standing := Active', field: 'standing' },
+  /* 22 */ { kind: 'assign', file, line: 188, column: 7, text: 'company := members', field: 'company' },
+  /* 23 */ { kind: 'assign', file, line: 189, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
+  /* 24 */ { kind: 'if', file, line: 192, column: 15, text: 'standing == Active' },
+  /* 25 */ { kind: 'assign', file, line: 193, column: 7, text: 'standing := Evicted', field: 'standing' },
+  /* 26 */ { kind: 'if', file, line: 201, column: 8, text: 'pending != []' },
+  /* 27 */ { kind: 'assign', file, line: 202, column: 5, text: 'pending := []', field: 'pending' },
+  /* 28 */ { kind: 'assign', file, line: 245, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
+  /* 29 */ { kind: 'assign', file, line: 246, column: 5, text: 'early := None', field: 'early' },
+  /* 30 */ { kind: 'assign', file, line: 247, column: 5, text: 'steady := steady and quorate', field: 'steady' },
+  /* 31 */ { kind: 'if', file, line: 278, column: 8, text: 'standing != Evicted' },
+  /* 32 */ { kind: 'assign', file, line: 279, column: 7, text: 'standing := Left', field: 'standing' },
+  /* 33 */ { kind: 'when', file, line: 286, column: 10, text: 'r.at == at', reason: 'the message belongs to another exchange' },
+  /* 34 */ { kind: 'when', file, line: 287, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
+  /* 35 */ { kind: 'assign', file, line: 288, column: 5, text: 'reports[peer] := r', field: 'reports' },
+  /* 36 */ { kind: 'when', file, line: 293, column: 10, text: 'stamp == at', reason: 'the message belongs to another exchange' },
+  /* 37 */ { kind: 'when', file, line: 294, column: 10, text: 'phase == Installing', reason: 'not asked' },
+  /* 38 */ { kind: 'assign', file, line: 295, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
+  /* 39 */ { kind: 'if', file, line: 296, column: 8, text: 'members subset ready' },
+  /* 40 */ { kind: 'when', file, line: 302, column: 10, text: 'stamp == at and phase == Blocked', reason: 'no decision is pending' },
+  /* 41 */ { kind: 'when', file, line: 303, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'the named node has no state to continue from' },
+  /* 42 */ { kind: 'assign', file, line: 308, column: 5, text: 'named := Some(who)', field: 'named' },
+  /* 43 */ { kind: 'when', file, line: 314, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 44 */ { kind: 'assign', file, line: 315, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
+  /* 45 */ { kind: 'assign', file, line: 316, column: 5, text: 'position := 0', field: 'position' },
+  /* 46 */ { kind: 'when', file, line: 321, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
+  /* 47 */ { kind: 'when', file, line: 322, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
+  /* 48 */ { kind: 'if', file, line: 327, column: 8, text: 'peer == self' },
+  /* 49 */ { kind: 'assign', file, line: 327, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
+  /* 50 */ { kind: 'when', file, line: 178, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
+  /* 51 */ { kind: 'if', file, line: 179, column: 8, text: 'unsavedViews[0] == at' },
+  /* 52 */ { kind: 'assign', file, line: 180, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
+  /* 53 */ { kind: 'when', file, line: 208, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 54 */ { kind: 'assign', file, line: 209, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 55 */ { kind: 'when', file, line: 213, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 56 */ { kind: 'assign', file, line: 214, column: 5, text: 'closing := true', field: 'closing' },
+  /* 57 */ { kind: 'assign', file, line: 216, column: 5, text: 'company := company & (along + { self })', field: 'company' },
+  /* 58 */ { kind: 'when', file, line: 220, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
+  /* 59 */ { kind: 'assign', file, line: 221, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
+  /* 60 */ { kind: 'assign', file, line: 222, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 61 */ { kind: 'assign', file, line: 223, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
+  /* 62 */ { kind: 'assign', file, line: 224, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
+  /* 63 */ { kind: 'assign', file, line: 228, column: 5, text: 'closing := false', field: 'closing' },
+  /* 64 */ { kind: 'assign', file, line: 229, column: 5, text: 'position := 0', field: 'position' },
+  /* 65 */ { kind: 'where', file, line: 231, column: 34, text: 'result.ring == ring' },
+  /* 66 */ { kind: 'assign', file, line: 236, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
+  /* 67 */ { kind: 'when', file, line: 237, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
+  /* 68 */ { kind: 'if', file, line: 240, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
+  /* 69 */ { kind: 'when', file, line: 262, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
+  /* 70 */ { kind: 'if', file, line: 269, column: 12, text: 'peer == self and which == incarnation' },
+  /* 71 */ { kind: 'if', file, line: 334, column: 8, text: 'standing == Evicted or standing == Left' },
+  /* 72 */ { kind: 'assign', file, line: 337, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
+  /* 73 */ { kind: 'where', file, line: 339, column: 23, text: 'phase == Stable and not closing' },
+  /* 74 */ { kind: 'when', file, line: 346, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
+  /* 75 */ { kind: 'when', file, line: 353, column: 10, text: 'standing == Left', reason: 'only a process that left can rejoin' },
+  /* 76 */ { kind: 'assign', file, line: 354, column: 5, text: 'standing := Active', field: 'standing' },
+  /* 77 */ { kind: 'where', file, line: 356, column: 21, text: 'v.id == id' },
+  /* 78 */ { kind: 'assign', file, line: 357, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
+  /* 79 */ { kind: 'where', file, line: 359, column: 30, text: 'later(m.view, id)' },
+  /* 80 */ { kind: 'assign', file, line: 359, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
+  /* 81 */ { kind: 'assign', file, line: 360, column: 5, text: 'company := { self }', field: 'company' },
+  /* 82 */ { kind: 'assign', file, line: 361, column: 5, text: 'steady := false', field: 'steady' },
+  /* 83 */ { kind: 'assign', file, line: 366, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 84 */ { kind: 'assign', file, line: 367, column: 5, text: 'standing := Clean', field: 'standing' },
+  /* 85 */ { kind: 'assign', file, line: 368, column: 5, text: 'view := None', field: 'view' },
+  /* 86 */ { kind: 'assign', file, line: 369, column: 5, text: 'company := {}', field: 'company' },
+  /* 87 */ { kind: 'assign', file, line: 370, column: 5, text: 'steady := false', field: 'steady' },
+  /* 88 */ { kind: 'when', file, line: 376, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {
@@ -1072,6 +1104,7 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
     { name: 'closing', shape: { kind: 'bool' }, durable: false },
     { name: 'pending', shape: { kind: 'list', of: { kind: 'text' } }, durable: false },
     { name: 'position', shape: { kind: 'int' }, durable: false },
+    { name: 'unsavedViews', shape: { kind: 'list', of: StampShape }, durable: false },
     {
       name: 'reports',
       shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape },
@@ -1094,22 +1127,23 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
   draft: (before, write) => produce<ViewFilterState, Open<ViewFilterState>>(before, write),
 }
 
-/** spec/groups/view-filter.mu:50 */
+/** spec/groups/view-filter.mu:51 */
 export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
-  hears: CameAlong | RingInstalled | Quorum | Heard | ToGroup | LeaveGroup | Returns | Restarted | Name,
-  emits: Published | Cast | Judged | Dropped | Gone | Received,
+  hears: SaveEnded | CameAlong | RingInstalled | Quorum | Heard | ToGroup | LeaveGroup | Returns | Restarted | Name,
+  emits: Published | Cast | Judged | AwaitSave | Dropped | Gone | Received,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'groups/view-filter',
-  hash: 'f17c5b6b563ebe8ecce0a760c6c1513336752ef91d9ea0938e19df5207e6eb98',
+  hash: '71e1f1911f73ae7de19755d93a38771a6186e311587cb07e2e4861d673a4147f',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,
   timers: [],
   receives: [],
   hears: [
+    SaveEndedShape,
     CameAlongShape,
     RingInstalledShape,
     QuorumShape,
@@ -1121,7 +1155,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
     NameShape,
   ],
   sends: [],
-  emits: [PublishedShape, CastShape, JudgedShape, DroppedShape, GoneShape, ReceivedShape],
+  emits: [PublishedShape, CastShape, JudgedShape, AwaitSaveShape, DroppedShape, GoneShape, ReceivedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -671,7 +671,10 @@ export interface SatelliteState {
   readonly phase: SatellitePhase
   /** The incarnation number, incremented at each start. */
   readonly life: number
-  /** The latest accepted epoch. No earlier one is accepted, even after a restart. */
+  /**
+   * The latest accepted epoch. No earlier one is accepted, even after a restart. A session does not wait for its save, or a slow disk
+   * would cost the satellite each new parent. Only a parent of another quorate ring could use an epoch that a crash has lost.
+   */
   readonly bond: Place
   /** The current parent. */
   readonly parent: NodeId | null
@@ -780,13 +783,13 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/satellite.mu:213 */
+/** spec/satellite/satellite.mu:214 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(9, int(state.life + 1, '213:29'))
+  state.life = x.wrote(9, int(state.life + 1, '214:29'))
 }
 
-/** spec/satellite/satellite.mu:215 */
+/** spec/satellite/satellite.mu:216 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
   const reached = precedes(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
@@ -803,7 +806,7 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
     x.become(15, 'Bound')
     const acknowledged: number = size(state.owed) === 0
       ? state.count
-      : int(itemAt(state.owed, 0, '226:58').number - 1, '226:58')
+      : int(itemAt(state.owed, 0, '227:58').number - 1, '227:58')
     const changes = new List<Saying>(state.owed.items.filter(s => isJoinOrLeave(s.payload)))
     state.born = x.wrote(16, state.born ?? theirs)
     x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled: acknowledged, changes }) }), peer)
@@ -820,21 +823,21 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite/satellite.mu:241 */
+/** spec/satellite/satellite.mu:242 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(18, state.parent === peer)) return x.refuse(18) // the peer is not the current parent
   detach(x)
 }
 
-/** spec/satellite/satellite.mu:246 */
+/** spec/satellite/satellite.mu:247 */
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(19, state.parent === peer)) return x.refuse(19) // the peer is not the current parent
   detach(x)
 }
 
-/** spec/satellite/satellite.mu:264 */
+/** spec/satellite/satellite.mu:265 */
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
   if (!x.asked(20, !state.leaving)) return x.refuse(20) // the satellite is already shutting down
@@ -848,12 +851,12 @@ function onLeaveParent(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:275 */
+/** spec/satellite/satellite.mu:276 */
 function onFarewell(x: SatelliteWork): void {
   x.emit(ParentLeft$({ kind: 'ParentLeft' }))
 }
 
-/** spec/satellite/satellite.mu:283 */
+/** spec/satellite/satellite.mu:284 */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { self } = x
   if (payload.kind === 'ShutdownNode') {
@@ -867,7 +870,7 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/satellite/satellite.mu:309 */
+/** spec/satellite/satellite.mu:310 */
 function onDown(
   x: SatelliteWork,
   { place: sequence, payload, from: from2, number: number2 }: Down,
@@ -883,7 +886,7 @@ function onDown(
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:316 */
+/** spec/satellite/satellite.mu:317 */
 function onRelayed(
   x: SatelliteWork,
   { place: sequence, payload, from: from2, stamp: messageId }: Relayed,
@@ -902,7 +905,7 @@ function onRelayed(
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:333 */
+/** spec/satellite/satellite.mu:334 */
 function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void {
   const { state } = x
   if (!x.asked(30, state.parent === peer)) return x.refuse(30) // the peer is not the current parent
@@ -911,7 +914,7 @@ function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void
 
 /**
  * Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
- * (spec/satellite/satellite.mu:340)
+ * (spec/satellite/satellite.mu:341)
  */
 function onRoster(
   x: SatelliteWork,
@@ -953,7 +956,7 @@ function onRoster(
   }
 }
 
-/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:253) */
+/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:254) */
 function detach(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
@@ -966,7 +969,7 @@ function detach(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:277 */
+/** spec/satellite/satellite.mu:278 */
 function reportQuorum(x: SatelliteWork, quorate: boolean): void {
   const { state } = x
   x.emit(QuorumForwarded$({
@@ -977,11 +980,11 @@ function reportQuorum(x: SatelliteWork, quorate: boolean): void {
 
 /**
  * Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
- * (spec/satellite/satellite.mu:294)
+ * (spec/satellite/satellite.mu:295)
  */
 function enqueue(x: SatelliteWork, payload: Payload): void {
   const { state } = x
-  state.count = x.wrote(3, int(state.count + 1, '295:14'))
+  state.count = x.wrote(3, int(state.count + 1, '296:14'))
   const numbered = Saying$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(4, append(state.owed, numbered))
   sendUpstream(x, numbered)
@@ -989,7 +992,7 @@ function enqueue(x: SatelliteWork, payload: Payload): void {
 
 /**
  * Sends a message to the parent, but not before the first `GroupSnapshot`, which could otherwise acknowledge it out of order.
- * (spec/satellite/satellite.mu:302)
+ * (spec/satellite/satellite.mu:303)
  */
 function sendUpstream(x: SatelliteWork, numbered: Saying): void {
   const { state } = x
@@ -1003,7 +1006,7 @@ function sendUpstream(x: SatelliteWork, numbered: Saying): void {
 
 /**
  * Handles one of this satellite's own messages that has been delivered back.
- * (spec/satellite/satellite.mu:328)
+ * (spec/satellite/satellite.mu:329)
  */
 function acknowledge(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
@@ -1018,47 +1021,47 @@ const settings: Settings<SatelliteConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 254, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 255, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'if', file, line: 258, column: 8, text: 'armed(leaveTimeout)' },
-  /* 3 */ { kind: 'assign', file, line: 295, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 4 */ { kind: 'assign', file, line: 297, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
-  /* 5 */ { kind: 'when', file, line: 303, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 6 */ { kind: 'when', file, line: 303, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
-  /* 7 */ { kind: 'assign', file, line: 329, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
-  /* 8 */ { kind: 'assign', file, line: 330, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
-  /* 9 */ { kind: 'assign', file, line: 213, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
-  /* 10 */ { kind: 'if', file, line: 218, column: 8, text: 'precedes(reached, theirs) and not leaving' },
-  /* 11 */ { kind: 'if', file, line: 220, column: 10, text: 'other != None' },
-  /* 12 */ { kind: 'assign', file, line: 221, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
-  /* 13 */ { kind: 'if', file, line: 223, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 14 */ { kind: 'assign', file, line: 224, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 15 */ { kind: 'assign', file, line: 225, column: 7, text: 'become Bound', field: 'phase' },
-  /* 16 */ { kind: 'assign', file, line: 228, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
-  /* 17 */ { kind: 'if', file, line: 236, column: 10, text: 'other == None and not leaving' },
-  /* 18 */ { kind: 'when', file, line: 242, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 19 */ { kind: 'when', file, line: 247, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 20 */ { kind: 'when', file, line: 265, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
-  /* 21 */ { kind: 'assign', file, line: 266, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 22 */ { kind: 'when', file, line: 310, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 23 */ { kind: 'assign', file, line: 311, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 24 */ { kind: 'if', file, line: 313, column: 8, text: 'from == self' },
-  /* 25 */ { kind: 'when', file, line: 317, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 26 */ { kind: 'assign', file, line: 318, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 27 */ { kind: 'when', file, line: 320, column: 10, text: 'not isDuplicate(get(deliveredIds, from), messageId, payload)', reason: 'the message was delivered before a gap' },
-  /* 28 */ { kind: 'assign', file, line: 321, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
-  /* 29 */ { kind: 'if', file, line: 322, column: 8, text: 'from == self' },
-  /* 30 */ { kind: 'when', file, line: 334, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 31 */ { kind: 'assign', file, line: 335, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 32 */ { kind: 'when', file, line: 341, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 33 */ { kind: 'assign', file, line: 342, column: 5, text: 'last := Some(sequence)', field: 'last' },
-  /* 34 */ { kind: 'if', file, line: 343, column: 8, text: 'gap' },
-  /* 35 */ { kind: 'if', file, line: 346, column: 10, text: 'numbered.number <= deliveredUpTo' },
-  /* 36 */ { kind: 'if', file, line: 349, column: 12, text: 'gap' },
-  /* 37 */ { kind: 'if', file, line: 354, column: 8, text: 'fresh' },
-  /* 38 */ { kind: 'assign', file, line: 358, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 39 */ { kind: 'assign', file, line: 359, column: 5, text: 'members := all', field: 'members' },
-  /* 40 */ { kind: 'if', file, line: 363, column: 8, text: 'fresh' },
+  /* 0 */ { kind: 'assign', file, line: 255, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 256, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'if', file, line: 259, column: 8, text: 'armed(leaveTimeout)' },
+  /* 3 */ { kind: 'assign', file, line: 296, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 4 */ { kind: 'assign', file, line: 298, column: 5, text: 'outbox := append(outbox, numbered)', field: 'owed' },
+  /* 5 */ { kind: 'when', file, line: 304, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 6 */ { kind: 'when', file, line: 304, column: 32, text: 'last is Some(_)', reason: 'the message waits for a parent and its first snapshot' },
+  /* 7 */ { kind: 'assign', file, line: 330, column: 5, text: 'outbox := [s for s in outbox where s.number != number]', field: 'owed' },
+  /* 8 */ { kind: 'assign', file, line: 331, column: 5, text: 'ownProcesses := withJoinOrLeave(ownProcesses, payload)', field: 'own' },
+  /* 9 */ { kind: 'assign', file, line: 214, column: 14, text: 'incarnation := incarnation + 1', field: 'life' },
+  /* 10 */ { kind: 'if', file, line: 219, column: 8, text: 'precedes(reached, theirs) and not leaving' },
+  /* 11 */ { kind: 'if', file, line: 221, column: 10, text: 'other != None' },
+  /* 12 */ { kind: 'assign', file, line: 222, column: 7, text: 'sessionEpoch := theirs', field: 'bond' },
+  /* 13 */ { kind: 'if', file, line: 224, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 14 */ { kind: 'assign', file, line: 225, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 15 */ { kind: 'assign', file, line: 226, column: 7, text: 'become Bound', field: 'phase' },
+  /* 16 */ { kind: 'assign', file, line: 229, column: 7, text: 'firstEpoch := Some(firstEpoch ?? theirs)', field: 'born' },
+  /* 17 */ { kind: 'if', file, line: 237, column: 10, text: 'other == None and not leaving' },
+  /* 18 */ { kind: 'when', file, line: 243, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 19 */ { kind: 'when', file, line: 248, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 20 */ { kind: 'when', file, line: 266, column: 10, text: 'not leaving', reason: 'the satellite is already shutting down' },
+  /* 21 */ { kind: 'assign', file, line: 267, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 22 */ { kind: 'when', file, line: 311, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 23 */ { kind: 'assign', file, line: 312, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 24 */ { kind: 'if', file, line: 314, column: 8, text: 'from == self' },
+  /* 25 */ { kind: 'when', file, line: 318, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 26 */ { kind: 'assign', file, line: 319, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 27 */ { kind: 'when', file, line: 321, column: 10, text: 'not isDuplicate(get(deliveredIds, from), messageId, payload)', reason: 'the message was delivered before a gap' },
+  /* 28 */ { kind: 'assign', file, line: 322, column: 5, text: 'deliveredIds[from] := laterId(get(deliveredIds, from), messageId)', field: 'heard' },
+  /* 29 */ { kind: 'if', file, line: 323, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'when', file, line: 335, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 31 */ { kind: 'assign', file, line: 336, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 32 */ { kind: 'when', file, line: 342, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 33 */ { kind: 'assign', file, line: 343, column: 5, text: 'last := Some(sequence)', field: 'last' },
+  /* 34 */ { kind: 'if', file, line: 344, column: 8, text: 'gap' },
+  /* 35 */ { kind: 'if', file, line: 347, column: 10, text: 'numbered.number <= deliveredUpTo' },
+  /* 36 */ { kind: 'if', file, line: 350, column: 12, text: 'gap' },
+  /* 37 */ { kind: 'if', file, line: 355, column: 8, text: 'fresh' },
+  /* 38 */ { kind: 'assign', file, line: 359, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 39 */ { kind: 'assign', file, line: 360, column: 5, text: 'members := all', field: 'members' },
+  /* 40 */ { kind: 'if', file, line: 364, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {

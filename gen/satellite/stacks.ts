@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: '6c72e47259273302f0768644db5bb2a719042ab6a4cb653feee644577bdaa399',
+  hash: '4a4ee39db0ff4f523d6a16aea4ddefb9b119eb3ba4222f1726a0dfcc9103b82f',
   config: settings.fields,
   phases: [],
   state: rules.state,

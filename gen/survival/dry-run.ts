@@ -1,5 +1,6 @@
 // Written by `npm run gen` from spec/survival/dry-run.mu. Do not edit.
 
+import { $delegated } from '../../src/core/delegation.ts'
 import { concat, emptyMap, emptySet, size } from '../../src/core/ops.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, maker, same } from '../../src/core/value.ts'
@@ -48,7 +49,7 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
 /** spec/survival/dry-run.mu:16 */
 export function predictTransition(before2: Situation, fencer: Fencer): PredictedTransition {
-  const planned = planTransition(idleInput(before2.cib))
+  const planned = $delegated('cluster/planner.planTransition', planTransition, idleInput(before2.cib))
   const plan = planWith(planned.steps, planned.transition.work)
   const result = executePlan(before2, plan, fencer)
   return PredictedTransition$({ plan, result, continues: plansAgain(planned.replans, before2, result) })

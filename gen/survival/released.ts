@@ -1,5 +1,6 @@
 // Written by `npm run gen` from spec/survival/released.mu. Do not edit.
 
+import { $delegated } from '../../src/core/delegation.ts'
 import { alter, keepKeys, keysOf } from '../../src/core/ops.ts'
 import { idleInput, planTransition } from '../cluster/planner.ts'
 import { type Deed, isOfPromotable, startsBesidePromoted } from '../cluster/steps.ts'
@@ -17,12 +18,21 @@ import type { Plan, Round } from '../survival/reaction.ts'
  * (spec/survival/released.mu:11)
  */
 export function firstPartOf(plan: Plan, cib: Cib): Plan {
-  return alter(plan, { steps: keepKeys(plan.steps, keysOf(planTransition(idleInput(cib)).steps)) })
+  return alter(plan, {
+    steps: keepKeys(
+      plan.steps,
+      keysOf($delegated('cluster/planner.planTransition', planTransition, idleInput(cib)).steps),
+    ),
+  })
 }
 
 /** spec/survival/released.mu:14 */
 export function causesTransition(before2: Cib, result: Round): boolean {
-  return plansAgain(planTransition(idleInput(before2)).replans, alter(result.at, { cib: before2 }), result)
+  return plansAgain(
+    $delegated('cluster/planner.planTransition', planTransition, idleInput(before2)).replans,
+    alter(result.at, { cib: before2 }),
+    result,
+  )
 }
 
 /** spec/survival/released.mu:17 */

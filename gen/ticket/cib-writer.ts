@@ -98,7 +98,7 @@ export type CibWritten = Rec & { readonly kind: 'CibWritten'; readonly outcome: 
 
 /**
  * `validFor` is used only for a revocation, where it describes the lease of another site.
- * (spec/ticket/cib-writer.mu:51)
+ * (spec/ticket/cib-writer.mu:56)
  */
 export type WriteRequest = Rec & {
   readonly entry: TicketEntry
@@ -203,15 +203,25 @@ const WriteRequest$ = maker<WriteRequest>('entry', 'owner', 'term', 'validFor', 
 const WriteCib$ = maker<WriteCib>('kind', 'entry', 'owner', 'term', 'validFor', 'repeated', 'observe')
 const SiteReported$ = maker<SiteReported>('kind', 'status')
 
+export const saveTimeout: number = 500
+
+/**
+ * A grant is written only when the member has saved its state, so that its successor knows of it. The write fails after `saveTimeout`,
+ * because a revocation may be next, and that never waits for a disk. (spec/ticket/cib-writer.mu:52)
+ */
+export function needsSave(entry: TicketEntry): boolean {
+  return entry === 'Granted'
+}
+
 /**
  * Pacemaker's CIB need not show a start that is in flight, so its status counts only while the DC is idle. A file has no controller.
- * (spec/ticket/cib-writer.mu:54)
+ * (spec/ticket/cib-writer.mu:59)
  */
 export function statusIsComplete(dcState: string | null): boolean {
   return (dcState ?? 'S_IDLE') === 'S_IDLE'
 }
 
-/** spec/ticket/cib-writer.mu:56 */
+/** spec/ticket/cib-writer.mu:61 */
 export function absenceBy(shutdown: Shutdown | null, reached: boolean): NodeAbsence {
   if (shutdown === null) {
     return reached ? 'ExitedUncleanly' : 'NeverReached'
@@ -224,10 +234,10 @@ export function absenceBy(shutdown: Shutdown | null, reached: boolean): NodeAbse
   if (shutdown !== null) {
     return shutdown.lastNode ? 'SiteDown' : 'LeftOthers'
   }
-  return unmatched('56:65')
+  return unmatched('61:65')
 }
 
-/** spec/ticket/cib-writer.mu:62 */
+/** spec/ticket/cib-writer.mu:67 */
 export function statusWithoutNode(absence: NodeAbsence): SiteStatus | null {
   if (absence === 'ExitedUncleanly') return null
   if (absence === 'LeftActive') return 'LeftRunning'
@@ -321,7 +331,7 @@ function react(name: string): Reaction<TicketWriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/cib-writer.mu:103 */
+/** spec/ticket/cib-writer.mu:108 */
 function onStart(x: TicketWriterWork): void {
   const { config, state } = x
   if (!x.asked(22, config.enabled && config.reads)) return x.refuse(22) // no grant can be found
@@ -329,14 +339,14 @@ function onStart(x: TicketWriterWork): void {
   x.emit(ReadCib$({ kind: 'ReadCib' }))
 }
 
-/** spec/ticket/cib-writer.mu:108 */
+/** spec/ticket/cib-writer.mu:113 */
 function onCibRead(x: TicketWriterWork): void {
   const { state } = x
   state.reading = x.wrote(24, false)
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:113 */
+/** spec/ticket/cib-writer.mu:118 */
 function onWriteTicket(x: TicketWriterWork, { granted, owner, term, validFor, awaited }: WriteTicket): void {
   const { state } = x
   if (x.asked(25, granted)) {
@@ -345,23 +355,23 @@ function onWriteTicket(x: TicketWriterWork, { granted, owner, term, validFor, aw
   request(x, granted ? 'Granted' : 'Revoked', owner, term, validFor, awaited)
 }
 
-/** spec/ticket/cib-writer.mu:118 */
+/** spec/ticket/cib-writer.mu:123 */
 function onDrainTicket(x: TicketWriterWork, { term, validFor }: DrainTicket): void {
   const { self } = x
   request(x, 'Standby', self, term, validFor, true)
 }
 
-/** spec/ticket/cib-writer.mu:139 */
+/** spec/ticket/cib-writer.mu:144 */
 function onRepeat(x: TicketWriterWork): void {
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:140 */
+/** spec/ticket/cib-writer.mu:145 */
 function onLease(x: TicketWriterWork): void {
   x.ignore('the timer only measures time')
 }
 
-/** spec/ticket/cib-writer.mu:142 */
+/** spec/ticket/cib-writer.mu:147 */
 function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
   const { config, state } = x
   if (!x.asked(27, state.calling !== null)) return x.refuse(27) // no call is in progress
@@ -391,12 +401,12 @@ function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
   }
 }
 
-/** spec/ticket/cib-writer.mu:204 */
+/** spec/ticket/cib-writer.mu:209 */
 function onUnavailable(x: TicketWriterWork): void {
   x.emit(SiteUnavailable$({ kind: 'SiteUnavailable' }))
 }
 
-/** spec/ticket/cib-writer.mu:120 */
+/** spec/ticket/cib-writer.mu:125 */
 function request(
   x: TicketWriterWork,
   entry: TicketEntry,
@@ -413,21 +423,21 @@ function request(
   )
   state.pending = x.wrote(2, true)
   if (x.asked(3, entry !== 'Revoked' && config.leased)) {
-    x.arm(lease, delay(validFor, '124:45'))
+    x.arm(lease, delay(validFor, '129:45'))
   } else {
     x.cancel(lease)
   }
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:128 */
+/** spec/ticket/cib-writer.mu:133 */
 function call(x: TicketWriterWork): void {
   const { config, state } = x
   if (!x.asked(4, state.calling === null && !state.reading)) return // one call at a time
   if (!x.asked(5, state.wanted !== null)) return // the CIB is up to date
   const it = state.wanted
   if (it !== null) {
-    const validFor: number = it.entry === 'Revoked' ? it.validFor : x.left('spec/ticket/cib-writer.mu:131:65', lease)
+    const validFor: number = it.entry === 'Revoked' ? it.validFor : x.left('spec/ticket/cib-writer.mu:136:65', lease)
     const entry: TicketEntry = (config.leased && validFor === 0 ? 'Revoked' : it.entry) as TicketEntry
     x.emit(WriteCib$({
       kind: 'WriteCib',
@@ -445,7 +455,7 @@ function call(x: TicketWriterWork): void {
   } else {}
 }
 
-/** spec/ticket/cib-writer.mu:170 */
+/** spec/ticket/cib-writer.mu:175 */
 function completeWrite(
   x: TicketWriterWork,
   entry: TicketEntry,
@@ -471,7 +481,7 @@ function completeWrite(
     }
     if (it !== null) {
       if (x.asked(14, it.entry === 'Granted' && refresh !== null)) {
-        x.arm(repeat, delay(refresh ?? 0, '182:65'))
+        x.arm(repeat, delay(refresh ?? 0, '187:65'))
         break matched
       }
     }
@@ -488,7 +498,7 @@ function completeWrite(
   }
 }
 
-/** spec/ticket/cib-writer.mu:188 */
+/** spec/ticket/cib-writer.mu:193 */
 function report(x: TicketWriterWork, due: boolean, status: SiteStatus | null): void {
   if (!x.asked(17, status !== null)) return // no report is due, or the resources may be active
   if (status !== null) {
@@ -497,7 +507,7 @@ function report(x: TicketWriterWork, due: boolean, status: SiteStatus | null): v
   } else {}
 }
 
-/** spec/ticket/cib-writer.mu:193 */
+/** spec/ticket/cib-writer.mu:198 */
 function noteAbsence(x: TicketWriterWork, outcome: WriteOutcome): void {
   const { config, state } = x
   state.absence = x.wrote(19, outcome.kind === 'NoSocket' ? absenceBy(outcome.shutdown, state.reached) : null)
@@ -531,37 +541,37 @@ const settings: Settings<TicketWriterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 121, column: 10, text: 'config.enabled', reason: 'there is no CIB' },
-  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'wanted := Some(WriteRequest(entry, owner, term, if entry == Revoked then validFor else 0s, awaited))', field: 'wanted' },
-  /* 2 */ { kind: 'assign', file, line: 123, column: 5, text: 'pending := true', field: 'pending' },
-  /* 3 */ { kind: 'if', file, line: 124, column: 8, text: 'entry != Revoked and config.leased' },
-  /* 4 */ { kind: 'when', file, line: 129, column: 10, text: 'calling == None and not reading', reason: 'one call at a time' },
-  /* 5 */ { kind: 'when', file, line: 130, column: 10, text: 'wanted is Some(it)', reason: 'the CIB is up to date' },
-  /* 6 */ { kind: 'assign', file, line: 134, column: 5, text: 'calling := Some(entry)', field: 'calling' },
-  /* 7 */ { kind: 'assign', file, line: 135, column: 5, text: 'reporting := it.awaited', field: 'reporting' },
-  /* 8 */ { kind: 'assign', file, line: 136, column: 5, text: 'pending := false', field: 'pending' },
-  /* 9 */ { kind: 'assign', file, line: 171, column: 5, text: 'reached := true', field: 'reached' },
-  /* 10 */ { kind: 'assign', file, line: 172, column: 5, text: 'committed := entry == Granted', field: 'committed' },
-  /* 11 */ { kind: 'when', file, line: 175, column: 10, text: 'not pending', reason: 'a later request follows at once' },
-  /* 12 */ { kind: 'where', file, line: 177, column: 22, text: 'revokes' },
-  /* 13 */ { kind: 'assign', file, line: 178, column: 9, text: 'wanted := Some(it with { entry: Revoked })', field: 'wanted' },
-  /* 14 */ { kind: 'where', file, line: 182, column: 22, text: 'it.entry == Granted and refresh != None' },
-  /* 15 */ { kind: 'where', file, line: 183, column: 22, text: 'it.awaited and status == None' },
-  /* 16 */ { kind: 'assign', file, line: 184, column: 12, text: 'wanted := None', field: 'wanted' },
-  /* 17 */ { kind: 'when', file, line: 189, column: 10, text: 'status is Some(it) and due', reason: 'no report is due, or the resources may be active' },
-  /* 18 */ { kind: 'when', file, line: 189, column: 33, text: 'due', reason: 'no report is due, or the resources may be active' },
-  /* 19 */ { kind: 'assign', file, line: 194, column: 5, text: 'absence := match outcome { NoSocket(shutdown) => Some(absenceBy(shutdown, reached)) _ => None }', field: 'absence' },
-  /* 20 */ { kind: 'if', file, line: 198, column: 8, text: 'absence != Some(SiteDown)' },
-  /* 21 */ { kind: 'if', file, line: 200, column: 15, text: 'not armed(unavailable)' },
-  /* 22 */ { kind: 'when', file, line: 104, column: 10, text: 'config.enabled and config.reads', reason: 'no grant can be found' },
-  /* 23 */ { kind: 'assign', file, line: 105, column: 5, text: 'reading := true', field: 'reading' },
-  /* 24 */ { kind: 'assign', file, line: 109, column: 5, text: 'reading := false', field: 'reading' },
-  /* 25 */ { kind: 'if', file, line: 115, column: 8, text: 'granted' },
-  /* 26 */ { kind: 'assign', file, line: 115, column: 18, text: 'reporting := false', field: 'reporting' },
-  /* 27 */ { kind: 'when', file, line: 143, column: 10, text: 'calling != None', reason: 'no call is in progress' },
-  /* 28 */ { kind: 'assign', file, line: 146, column: 5, text: 'calling := None', field: 'calling' },
-  /* 29 */ { kind: 'assign', file, line: 147, column: 5, text: 'reporting := false', field: 'reporting' },
-  /* 30 */ { kind: 'if', file, line: 167, column: 8, text: 'pending' },
+  /* 0 */ { kind: 'when', file, line: 126, column: 10, text: 'config.enabled', reason: 'there is no CIB' },
+  /* 1 */ { kind: 'assign', file, line: 127, column: 5, text: 'wanted := Some(WriteRequest(entry, owner, term, if entry == Revoked then validFor else 0s, awaited))', field: 'wanted' },
+  /* 2 */ { kind: 'assign', file, line: 128, column: 5, text: 'pending := true', field: 'pending' },
+  /* 3 */ { kind: 'if', file, line: 129, column: 8, text: 'entry != Revoked and config.leased' },
+  /* 4 */ { kind: 'when', file, line: 134, column: 10, text: 'calling == None and not reading', reason: 'one call at a time' },
+  /* 5 */ { kind: 'when', file, line: 135, column: 10, text: 'wanted is Some(it)', reason: 'the CIB is up to date' },
+  /* 6 */ { kind: 'assign', file, line: 139, column: 5, text: 'calling := Some(entry)', field: 'calling' },
+  /* 7 */ { kind: 'assign', file, line: 140, column: 5, text: 'reporting := it.awaited', field: 'reporting' },
+  /* 8 */ { kind: 'assign', file, line: 141, column: 5, text: 'pending := false', field: 'pending' },
+  /* 9 */ { kind: 'assign', file, line: 176, column: 5, text: 'reached := true', field: 'reached' },
+  /* 10 */ { kind: 'assign', file, line: 177, column: 5, text: 'committed := entry == Granted', field: 'committed' },
+  /* 11 */ { kind: 'when', file, line: 180, column: 10, text: 'not pending', reason: 'a later request follows at once' },
+  /* 12 */ { kind: 'where', file, line: 182, column: 22, text: 'revokes' },
+  /* 13 */ { kind: 'assign', file, line: 183, column: 9, text: 'wanted := Some(it with { entry: Revoked })', field: 'wanted' },
+  /* 14 */ { kind: 'where', file, line: 187, column: 22, text: 'it.entry == Granted and refresh != None' },
+  /* 15 */ { kind: 'where', file, line: 188, column: 22, text: 'it.awaited and status == None' },
+  /* 16 */ { kind: 'assign', file, line: 189, column: 12, text: 'wanted := None', field: 'wanted' },
+  /* 17 */ { kind: 'when', file, line: 194, column: 10, text: 'status is Some(it) and due', reason: 'no report is due, or the resources may be active' },
+  /* 18 */ { kind: 'when', file, line: 194, column: 33, text: 'due', reason: 'no report is due, or the resources may be active' },
+  /* 19 */ { kind: 'assign', file, line: 199, column: 5, text: 'absence := match outcome { NoSocket(shutdown) => Some(absenceBy(shutdown, reached)) _ => None }', field: 'absence' },
+  /* 20 */ { kind: 'if', file, line: 203, column: 8, text: 'absence != Some(SiteDown)' },
+  /* 21 */ { kind: 'if', file, line: 205, column: 15, text: 'not armed(unavailable)' },
+  /* 22 */ { kind: 'when', file, line: 109, column: 10, text: 'config.enabled and config.reads', reason: 'no grant can be found' },
+  /* 23 */ { kind: 'assign', file, line: 110, column: 5, text: 'reading := true', field: 'reading' },
+  /* 24 */ { kind: 'assign', file, line: 114, column: 5, text: 'reading := false', field: 'reading' },
+  /* 25 */ { kind: 'if', file, line: 120, column: 8, text: 'granted' },
+  /* 26 */ { kind: 'assign', file, line: 120, column: 18, text: 'reporting := false', field: 'reporting' },
+  /* 27 */ { kind: 'when', file, line: 148, column: 10, text: 'calling != None', reason: 'no call is in progress' },
+  /* 28 */ { kind: 'assign', file, line: 151, column: 5, text: 'calling := None', field: 'calling' },
+  /* 29 */ { kind: 'assign', file, line: 152, column: 5, text: 'reporting := false', field: 'reporting' },
+  /* 30 */ { kind: 'if', file, line: 172, column: 8, text: 'pending' },
 ]
 
 const rules: Rules<TicketWriterConfig, TicketWriterState> = {
@@ -580,7 +590,7 @@ const rules: Rules<TicketWriterConfig, TicketWriterState> = {
   draft: (before, write) => produce<TicketWriterState, Open<TicketWriterState>>(before, write),
 }
 
-/** spec/ticket/cib-writer.mu:69 */
+/** spec/ticket/cib-writer.mu:74 */
 export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   hears: CibRead | WriteTicket | DrainTicket | CibWritten,
   emits: WriteCib | SiteReported | ReadCib | SiteUnavailable,
@@ -589,7 +599,7 @@ export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   kind: 'machine',
   name: 'TicketWriter',
   module: 'ticket/cib-writer',
-  hash: '09769e1009db70db24fe068ff085a60e87077bb56aa8e5d6b1cf335ab8abe622',
+  hash: 'fd4728223a425ea4248b14b2256ee43e45338c32461ce2aa1fb13aed7fa8ee6c',
   config: settings.fields,
   phases: [],
   state: rules.state,

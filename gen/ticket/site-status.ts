@@ -299,7 +299,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/site-status',
-  hash: '47b00f95c951db7af436a13651d0883136491ac0a38b585c2824eb45eb6eb699',
+  hash: '3d802c3fd9653772b24f4af97ccf440907be03fce975c699991c312a9ac8dd21',
   config: settings.fields,
   phases: [],
   state: rules.state,

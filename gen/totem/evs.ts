@@ -17,6 +17,7 @@ import {
   keepPairs,
   last,
   meets,
+  only,
   pairs,
   put,
   size,
@@ -67,6 +68,7 @@ import {
   TokenShape,
   ringSuccessor,
 } from '../totem/evs/messages.ts'
+import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Body,
   BodyShape,
@@ -168,6 +170,7 @@ const Forming$ = maker<Saved>('kind', 'token', 'next')
 const Old$ = maker<Body>('kind', 'of')
 const Moved$ = maker<Moved>('kind', 'ring', 'members')
 const Installed$ = maker<Installed>('kind', 'ring', 'members')
+const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 
 export type EvsPhase = 'Gather' | 'Commit' | 'Recovery' | 'Operational'
 
@@ -201,12 +204,17 @@ export interface EvsConfig {
    * A ring is renewed when its token's `seq` or `hop` reaches this value. Both have 32 bits on the wire, and this is below 2^31.
    */
   readonly renewAt: number
+  /**
+   * The least count of ring sequence numbers that are reserved ahead (see `totem/evs/reservation`). Daemons set this.
+   */
+  readonly reserve: number
 }
 
 export interface EvsState {
   readonly phase: EvsPhase
   /**
-   * The sequence number of the last ring that this node committed to. It keeps a restarted node from creating a ring id twice.
+   * The sequence number of the last ring that this node committed to, or has reserved. It keeps a restarted node from creating a
+   * ring id twice.
    */
   readonly stored: number
   /** The ring that this node last committed to, whether or not it was installed. */
@@ -283,6 +291,8 @@ export interface EvsState {
   readonly quiet: number
   readonly installSeq: number
   readonly rotations: number
+  /** The part of `stored` that is known to be on disk. */
+  readonly reserved: number
   readonly armed: SortedSet<Named>
 }
 
@@ -348,6 +358,7 @@ function fresh({ self }: EvsGiven): EvsState {
     quiet: 0,
     installSeq: 0,
     rotations: 0,
+    reserved: 0,
     armed: emptySet(),
   }
 }
@@ -398,6 +409,7 @@ function copy(state: EvsState): Open<EvsState> {
     quiet: state.quiet,
     installSeq: state.installSeq,
     rotations: state.rotations,
+    reserved: state.reserved,
     armed: state.armed,
   }
 }
@@ -526,38 +538,40 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
       .with('Recovery', () => x => onCommitTokenInRecovery(x))
       .with('Operational', () => ignoring('this ring is installed'))
       .exhaustive())
+    .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('Leave', () => x => onLeave(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
 /**
  * The ring sequence number continues above the stored one, so that a restarted node never mistakes its old ring for its current
- * one. (spec/totem/evs.mu:181)
+ * one. (spec/totem/evs.mu:184)
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
-  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '182:34') }))
-  state.heardSeq = x.wrote(122, int(state.stored + 1, '183:23'))
+  state.ring = x.wrote(132, Ring$({ rep: self, seq: int(state.stored + 1, '185:34') }))
+  state.heardSeq = x.wrote(133, int(state.stored + 1, '186:23'))
+  reserveAtStart(x)
   enterGather(x, 'InterfaceUp')
 }
 
-/** spec/totem/evs.mu:189 */
+/** spec/totem/evs.mu:193 */
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
   detectIdle(x, token.seq)
-  if (!x.asked(123, same(token.ring, state.ring))) return x.refuse(123) // a token of another ring
-  if (!x.asked(124, token.hop > state.myHop)) return x.refuse(124) // a token seen before
+  if (!x.asked(134, same(token.ring, state.ring))) return x.refuse(134) // a token of another ring
+  if (!x.asked(135, token.hop > state.myHop)) return x.refuse(135) // a token seen before
   // the token's sequence number is too far ahead
-  if (!x.asked(125, int(token.seq - state.aru, '194:10') < 16384)) return x.refuse(125)
+  if (!x.asked(136, int(token.seq - state.aru, '198:10') < 16384)) return x.refuse(136)
   const exhausted = state.phase === 'Operational' && Math.max(token.seq, token.hop) >= config.renewAt
-  if (x.asked(126, exhausted)) {
+  if (x.asked(137, exhausted)) {
     renew(x)
   }
-  if (!x.asked(127, !exhausted)) return x.refuse(127) // the ring is being renewed
+  if (!x.asked(138, !exhausted)) return x.refuse(138) // the ring is being renewed
   const before2 = state.lastAru
-  state.lastAru = x.wrote(128, token.aru)
-  if (x.asked(129, state.phase === 'Operational')) {
-    state.safeUpTo = x.wrote(130, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
+  state.lastAru = x.wrote(139, token.aru)
+  if (x.asked(140, state.phase === 'Operational')) {
+    state.safeUpTo = x.wrote(141, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
     release(x, Math.min(token.aru, before2))
   }
   const queued: number = state.phase === 'Recovery'
@@ -572,105 +586,105 @@ function onToken(x: EvsWork, token: Token): void {
   for (const seq of resent.items) {
     retransmit(x, seq)
   }
-  allowed = int(allowed - size(resent), '213:16')
+  allowed = int(allowed - size(resent), '217:16')
   const others = new List<Missing>(
     t.missing.items.filter(m2 => !(same(m2.ring, state.ring) && has(toSet(resent), m2.seq))),
   )
   const asked = requestMissing(x, others, t.seq)
   t = alter(t, { missing: asked })
-  if (x.asked(131, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
-    state.held = x.wrote(132, false)
+  if (x.asked(142, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
+    state.held = x.wrote(143, false)
   }
   if (x.asked(
-    133,
-    int(int(int(state.released + 16384, '219:8') - allowed, '219:8') - config.window, '219:8') < t.seq,
+    144,
+    int(int(int(state.released + 16384, '223:8') - allowed, '223:8') - config.window, '223:8') < t.seq,
   )) {
     allowed = 0
   }
   const sent = sendNew(x, t.seq, allowed)
-  const total = int(size(resent) + sent, '221:17')
+  const total = int(size(resent) + sent, '225:17')
   t = alter(t, {
-    seq: int(t.seq + sent, '223:12'),
-    fcc: Math.max(int(int(t.fcc + total, '224:16') - state.sentLast, '224:16'), 0),
-    backlog: Math.max(int(int(t.backlog + queued, '225:20') - state.waitedLast, '225:20'), 0),
+    seq: int(t.seq + sent, '227:12'),
+    fcc: Math.max(int(int(t.fcc + total, '228:16') - state.sentLast, '228:16'), 0),
+    backlog: Math.max(int(int(t.backlog + queued, '229:20') - state.waitedLast, '229:20'), 0),
   })
-  state.sentLast = x.wrote(134, total)
-  state.waitedLast = x.wrote(135, queued)
-  if (x.asked(136, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
+  state.sentLast = x.wrote(145, total)
+  state.waitedLast = x.wrote(146, queued)
+  if (x.asked(147, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
     t = alter(t, { aru: state.aru, aruBy: state.aru === t.seq ? null : self })
   }
-  state.stuck = x.wrote(137, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '232:62') : 0)
-  if (x.asked(138, state.stuck > config.failToReceive && t.aruBy === self)) {
-    state.gaveUp = x.wrote(139, true)
-    state.failed = x.wrote(140, union(state.failed, setOf<NodeId>([self])))
-    if (x.asked(141, state.phase === 'Recovery')) {
+  state.stuck = x.wrote(148, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '236:62') : 0)
+  if (x.asked(149, state.stuck > config.failToReceive && t.aruBy === self)) {
+    state.gaveUp = x.wrote(150, true)
+    state.failed = x.wrote(151, union(state.failed, setOf<NodeId>([self])))
+    if (x.asked(152, state.phase === 'Recovery')) {
       restoreOldRing(x)
     }
     enterGather(x, 'FailedToReceive')
   } else {
-    state.myHop = x.wrote(142, token.hop)
-    t = alter(t, { hop: int(t.hop + 1, '241:26') })
-    if (x.asked(143, state.phase === 'Recovery')) {
+    state.myHop = x.wrote(153, token.hop)
+    t = alter(t, { hop: int(t.hop + 1, '245:26') })
+    if (x.asked(154, state.phase === 'Recovery')) {
       t = countRotation(x, t)
     }
-    state.saved = x.wrote(144, Ringing$({ kind: 'Ringing', token: t }))
+    state.saved = x.wrote(155, Ringing$({ kind: 'Ringing', token: t }))
     const holds = isRep(x) && state.held
-    if (x.asked(145, !holds)) {
+    if (x.asked(156, !holds)) {
       sendSaved(x)
     }
-    if (x.asked(146, state.phase === 'Operational')) {
+    if (x.asked(157, state.phase === 'Operational')) {
       deliver(x)
     }
     x.arm(tokenLost, config.token)
     x.arm(resend, config.tokenRetransmit)
-    if (x.asked(147, holds)) {
+    if (x.asked(158, holds)) {
       x.arm(holdToken, config.hold)
     }
   }
 }
 
-/** spec/totem/evs.mu:261 */
+/** spec/totem/evs.mu:265 */
 function onRenewRing(x: EvsWork): void {
   const { state } = x
-  if (!x.asked(148, state.phase === 'Operational')) return x.refuse(148) // a new ring is forming already
+  if (!x.asked(159, state.phase === 'Operational')) return x.refuse(159) // a new ring is forming already
   enterGather(x, 'JoinInOperational')
 }
 
-/** spec/totem/evs.mu:379 */
+/** spec/totem/evs.mu:383 */
 function onHoldToken(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:382 */
+/** spec/totem/evs.mu:386 */
 function onResend(x: EvsWork): void {
   const { config } = x
   sendSaved(x)
   x.arm(resend, config.tokenRetransmit)
 }
 
-/** spec/totem/evs.mu:388 */
+/** spec/totem/evs.mu:392 */
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(149, same(theirs, state.ring))) return x.refuse(149) // it belongs to another ring
-  state.unchanged = x.wrote(150, 0)
-  if (x.asked(151, isRep(x))) {
+  if (!x.asked(160, same(theirs, state.ring))) return x.refuse(160) // it belongs to another ring
+  state.unchanged = x.wrote(161, 0)
+  if (x.asked(162, isRep(x))) {
     x.cancel(holdToken)
     sendSaved(x)
   }
 }
 
-/** spec/totem/evs.mu:396 */
+/** spec/totem/evs.mu:400 */
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(152, same(theirs, state.ring))) return x.refuse(152) // it belongs to another ring
-  state.unchanged = x.wrote(153, 0)
+  if (!x.asked(163, same(theirs, state.ring))) return x.refuse(163) // it belongs to another ring
+  state.unchanged = x.wrote(164, 0)
 }
 
 /** spec/totem/evs/delivery.mu:7 */
 function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(154, !same(of2.ring, state.ring))) {
-    state.proc = x.wrote(155, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(165, !same(of2.ring, state.ring))) {
+    state.proc = x.wrote(166, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInOperational')
   } else {
     storeMessage(x, of2)
@@ -681,13 +695,13 @@ function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
 /** spec/totem/evs/delivery.mu:17 */
 function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(156, !same(of2.ring, state.ring))) {
-    if (!x.asked(157, !has(state.proc, of2.from))) return x.refuse(157) // the sender is already a candidate
-    state.proc = x.wrote(158, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(167, !same(of2.ring, state.ring))) {
+    if (!x.asked(168, !has(state.proc, of2.from))) return x.refuse(168) // the sender is already a candidate
+    state.proc = x.wrote(169, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInGather')
   } else {
     // its ring was abandoned, and the store belongs to the old ring
-    if (!x.asked(159, !state.oldSaved)) return x.refuse(159)
+    if (!x.asked(170, !state.oldSaved)) return x.refuse(170)
     storeMessage(x, of2)
   }
 }
@@ -698,17 +712,17 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   const { config, state } = x
-  if (!x.asked(160, same(of2.ring, state.ring))) return x.refuse(160) // it belongs to another ring
-  if (x.asked(161, of2.body.kind !== 'Old' && of2.seq <= state.installSeq && !config.answersStaleJoins)) {
+  if (!x.asked(171, same(of2.ring, state.ring))) return x.refuse(171) // it belongs to another ring
+  if (x.asked(172, of2.body.kind !== 'Old' && of2.seq <= state.installSeq && !config.answersStaleJoins)) {
     restoreOldRing(x)
     enterGather(x, 'JoinInRecovery')
   }
   // only messages of old rings are sent during recovery
-  if (!x.asked(162, of2.body.kind === 'Old')) return x.refuse(162)
-  if (x.asked(163, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
+  if (!x.asked(173, of2.body.kind === 'Old')) return x.refuse(173)
+  if (x.asked(174, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
     const key = of2.seq
-    state.fresh = x.wrote(164, put(state.fresh, key, of2))
-    state.high = x.wrote(165, Math.max(state.high, of2.seq))
+    state.fresh = x.wrote(175, put(state.fresh, key, of2))
+    state.high = x.wrote(176, Math.max(state.high, of2.seq))
   }
   updateAru(x)
 }
@@ -716,10 +730,10 @@ function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
 /** spec/totem/evs/delivery.mu:67 */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
-  if (x.asked(166, first2)) {
-    state.urgent = x.wrote(167, append(state.urgent, body2))
+  if (x.asked(177, first2)) {
+    state.urgent = x.wrote(178, append(state.urgent, body2))
   } else {
-    state.queue = x.wrote(168, append(state.queue, body2))
+    state.queue = x.wrote(179, append(state.queue, body2))
   }
   cancelHold(x)
 }
@@ -729,10 +743,10 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
   const { state } = x
   const pending = first2 ? state.urgent : state.queue
   const next = same(last(pending), before2) ? append(take(pending, size(pending) - 1), both) : append(pending, alone)
-  if (x.asked(169, first2)) {
-    state.urgent = x.wrote(170, next)
+  if (x.asked(180, first2)) {
+    state.urgent = x.wrote(181, next)
   } else {
-    state.queue = x.wrote(171, next)
+    state.queue = x.wrote(182, next)
   }
   cancelHold(x)
 }
@@ -744,11 +758,11 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
  */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(172, same(done2, state.ring))) return x.refuse(172) // the synchronisation belongs to an earlier ring
-  state.waiting = x.wrote(173, false)
-  state.queue = x.wrote(174, concat(state.queue, state.urgent))
-  state.urgent = x.wrote(175, List.of<Body>())
-  if (x.asked(176, size(state.queue) !== 0)) {
+  if (!x.asked(183, same(done2, state.ring))) return x.refuse(183) // the synchronisation belongs to an earlier ring
+  state.waiting = x.wrote(184, false)
+  state.queue = x.wrote(185, concat(state.queue, state.urgent))
+  state.urgent = x.wrote(186, List.of<Body>())
+  if (x.asked(187, size(state.queue) !== 0)) {
     cancelHold(x)
   }
 }
@@ -778,24 +792,24 @@ function onTokenLostInRecovery(x: EvsWork): void {
 /** spec/totem/evs/gather.mu:28 */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(177, isRep(x))) return x.refuse(177) // only the representative announces the ring
+  if (!x.asked(188, isRep(x))) return x.refuse(188) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
 /** spec/totem/evs/gather.mu:35 */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(178, !same(theirs, state.ring))) return x.refuse(178) // it announces this node's own ring
-  state.proc = x.wrote(179, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(189, !same(theirs, state.ring))) return x.refuse(189) // it announces this node's own ring
+  state.proc = x.wrote(190, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInOperational')
 }
 
 /** spec/totem/evs/gather.mu:41 */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(180, !same(theirs, state.ring))) return x.refuse(180) // it announces this node's own ring
-  if (!x.asked(181, !has(state.proc, peer))) return x.refuse(181) // the sender is already a candidate
-  state.proc = x.wrote(182, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(191, !same(theirs, state.ring))) return x.refuse(191) // it announces this node's own ring
+  if (!x.asked(192, !has(state.proc, peer))) return x.refuse(192) // the sender is already a candidate
+  state.proc = x.wrote(193, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInGather')
 }
 
@@ -818,12 +832,12 @@ function onJoinInOperational(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  state.heardSeq = x.wrote(183, Math.max(state.heardSeq, ringSeq))
-  if (!x.asked(184, !has(accused, self))) return x.refuse(184) // the join lists this node as failed
+  state.heardSeq = x.wrote(194, Math.max(state.heardSeq, ringSeq))
+  if (!x.asked(195, !has(accused, self))) return x.refuse(195) // the join lists this node as failed
   // the join is older than this node's ring
-  if (!x.asked(185, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(185)
+  if (!x.asked(196, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(196)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
-  if (x.asked(186, state.phase === 'Operational')) {
+  if (x.asked(197, state.phase === 'Operational')) {
     enterGather(x, 'JoinInOperational')
   }
 }
@@ -831,16 +845,16 @@ function onJoinInOperational(
 /** spec/totem/evs/gather.mu:100 */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(187, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(198, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
 /** spec/totem/evs/gather.mu:105 */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(188, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(199, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(189, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(189)
+  if (!x.asked(200, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(200)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInCommit')
 }
@@ -848,26 +862,26 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
 /** spec/totem/evs/gather.mu:112 */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { config, state } = x
-  state.heardSeq = x.wrote(190, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(201, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(191, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(191)
+  if (!x.asked(202, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(202)
   restoreOldRing(x)
-  if (x.asked(192, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
-    state.proc = x.wrote(193, toSet(state.joining))
-    state.failed = x.wrote(194, emptySet<NodeId>())
+  if (x.asked(203, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
+    state.proc = x.wrote(204, toSet(state.joining))
+    state.failed = x.wrote(205, emptySet<NodeId>())
   }
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
 }
 
-/** spec/totem/evs/commit.mu:52 */
+/** spec/totem/evs/commit.mu:54 */
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
-  if (!x.asked(195, same(toSet(c.members), candidates(x)))) return x.refuse(195)
-  if (!x.asked(196, c.ring.seq > state.ring.seq)) return x.refuse(196) // an old commit token
+  if (!x.asked(206, same(toSet(c.members), candidates(x)))) return x.refuse(206)
+  if (!x.asked(207, c.ring.seq > state.ring.seq)) return x.refuse(207) // an old commit token
   // the commit token is not on its first rotation
-  if (!x.asked(197, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(197)
+  if (!x.asked(208, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(208)
   enterCommit(x, c)
 }
 
@@ -875,28 +889,28 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  * The second rotation, when all entries are present. Like corosync, the handler compares only the ring sequence number. Two
  * representatives may choose the same number, but a node commits only to a number above its ring's, and a token has all its entries
  * only after all its members have committed to it. Such a token with this number therefore belongs to this ring.
- * (spec/totem/evs/commit.mu:62)
+ * (spec/totem/evs/commit.mu:64)
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(198, c.ring.seq === state.ring.seq)) return x.refuse(198) // it belongs to another ring
+  if (!x.asked(209, c.ring.seq === state.ring.seq)) return x.refuse(209) // it belongs to another ring
   // the commit token lacks entries
-  if (!x.asked(199, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(199)
+  if (!x.asked(210, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(210)
   enterRecovery(x, c)
 }
 
 /**
  * After the second rotation the representative sends the first regular token, once. Like corosync, it does not check the ring id.
- * (spec/totem/evs/commit.mu:69)
+ * (spec/totem/evs/commit.mu:71)
  */
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
   // only the representative starts the ring token, and once
-  if (!x.asked(200, isRep(x) && !state.originated)) return x.refuse(200)
-  state.originated = x.wrote(201, true)
-  state.flagged = x.wrote(202, size(state.owed) !== 0)
+  if (!x.asked(211, isRep(x) && !state.originated)) return x.refuse(211)
+  state.originated = x.wrote(212, true)
+  state.flagged = x.wrote(213, size(state.owed) !== 0)
   state.saved = x.wrote(
-    203,
+    214,
     Ringing$({
       kind: 'Ringing',
       token: Token$({
@@ -918,12 +932,20 @@ function onCommitTokenInRecovery(x: EvsWork): void {
   sendSaved(x)
 }
 
+/** spec/totem/evs/reservation.mu:35 */
+function onSaveEnded(x: EvsWork, { owner, number: number2 }: SaveEnded): void {
+  const { state } = x
+  if (!x.asked(215, owner === 'Evs')) return x.refuse(215) // another machine waits for it
+  state.reserved = x.wrote(216, Math.min(number2, state.stored))
+}
+
 /**
  * A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
- * (spec/totem/evs.mu:410)
+ * (spec/totem/evs.mu:416)
  */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
+  releaseReservation(x)
   x.send(
     Join$({
       kind: 'Join',
@@ -938,7 +960,7 @@ function onLeave(x: EvsWork): void {
 
 /**
  * Drops the token and proposes the same members. Recovery completes the delivery of the old ring's messages. The causes of Gather are
- * those of corosync, so this node reports the one that the others will. (spec/totem/evs.mu:256)
+ * those of corosync, so this node reports the one that the others will. (spec/totem/evs.mu:260)
  */
 function renew(x: EvsWork): void {
   const { state } = x
@@ -948,12 +970,12 @@ function renew(x: EvsWork): void {
 
 /**
  * Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
- * (spec/totem/evs.mu:267)
+ * (spec/totem/evs.mu:271)
  */
 function detectIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
   if (x.asked(0, seq === state.lastSeq)) {
-    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '269:24'), int(config.seqnoUnchanged + 1, '269:39')))
+    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '273:24'), int(config.seqnoUnchanged + 1, '273:39')))
     if (x.asked(2, !has(state.armed, mergeCheck))) {
       x.arm(mergeCheck, config.merge)
     }
@@ -968,7 +990,7 @@ function detectIdle(x: EvsWork, seq: number): void {
 
 /**
  * Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
- * (spec/totem/evs.mu:290)
+ * (spec/totem/evs.mu:294)
  */
 function release(x: EvsWork, upTo: number): void {
   const { state } = x
@@ -978,26 +1000,26 @@ function release(x: EvsWork, upTo: number): void {
   state.released = x.wrote(8, edge)
 }
 
-/** spec/totem/evs.mu:297 */
+/** spec/totem/evs.mu:301 */
 function retransmit(x: EvsWork, seq: number): void {
   const { config, state } = x
-  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '298:39') : valueAt(state.store, seq, '298:63')
+  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '302:39') : valueAt(state.store, seq, '302:63')
   x.send(Mcast$({ kind: 'Mcast', of: m }), config.peers)
 }
 
 /**
  * Appends this node's retransmission requests to the token's, up to 30 in all. It waits `missCount` visits, as a message may be late.
- * (spec/totem/evs.mu:303)
+ * (spec/totem/evs.mu:307)
  */
 function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
   const { config, state } = x
   let asked: List<Missing> = missing
-  for (const seq of range(int(state.aru + 1, '305:28'), last2, '305:28').items.filter(s => !hasMessage(x, s))) {
+  for (const seq of range(int(state.aru + 1, '309:28'), last2, '309:28').items.filter(s => !hasMessage(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
-      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '307:24')))
+      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '311:24')))
       if (x.asked(
         11,
-        valueAt(state.missed, seq, '308:12') >= config.missCount &&
+        valueAt(state.missed, seq, '312:12') >= config.missCount &&
           !includes(asked, Missing$({ ring: state.ring, seq })),
       )) {
         asked = append(asked, Missing$({ ring: state.ring, seq }))
@@ -1007,16 +1029,16 @@ function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List
   return asked
 }
 
-/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:317) */
+/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:321) */
 function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const { config, self, state } = x
   const bodies = take(state.phase === 'Recovery' ? state.owed : state.waiting ? state.urgent : state.queue, allowed)
   const count = size(bodies)
   let seq: number = last2
   for (const body2 of bodies.items) {
-    seq = int(seq + 1, '322:14')
+    seq = int(seq + 1, '326:14')
     const m = Mcasted$({ ring: state.ring, seq, ordinal: state.sentEver, from: self, safe: config.safe, body: body2 })
-    state.sentEver = x.wrote(12, int(state.sentEver + 1, '324:19'))
+    state.sentEver = x.wrote(12, int(state.sentEver + 1, '328:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
     } else {
@@ -1039,13 +1061,13 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   return count
 }
 
-/** spec/totem/evs.mu:342 */
+/** spec/totem/evs.mu:346 */
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
-  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '344:36'))); turn++) {
-    round(turn, 20000, '344:5')
-    at2 = int(at2 + 1, '344:65')
+  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '348:36'))); turn++) {
+    round(turn, 20000, '348:5')
+    at2 = int(at2 + 1, '348:65')
   }
   state.aru = x.wrote(24, at2)
   state.missed = x.wrote(25, keepPairs(state.missed, (seq, n) => seq > at2))
@@ -1053,7 +1075,7 @@ function updateAru(x: EvsWork): void {
 
 /**
  * Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
- * (spec/totem/evs.mu:350)
+ * (spec/totem/evs.mu:354)
  */
 function countRotation(x: EvsWork, token: Token): Token {
   const { state } = x
@@ -1071,13 +1093,13 @@ function countRotation(x: EvsWork, token: Token): Token {
   if (x.asked(31, times === 2)) {
     state.installSeq = x.wrote(32, t.seq)
   }
-  state.quiet = x.wrote(33, within(times, 0, 3, '364:5'))
+  state.quiet = x.wrote(33, within(times, 0, 3, '368:5'))
   if (x.asked(34, state.quiet >= 2 && state.installSeq <= state.aru)) {
     state.received = x.wrote(35, true)
   }
   state.rotations = x.wrote(
     36,
-    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '366:5'),
+    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '370:5'),
   )
   if (x.asked(37, state.rotations === 2)) {
     enterOperational(x)
@@ -1085,7 +1107,7 @@ function countRotation(x: EvsWork, token: Token): Token {
   return t
 }
 
-/** spec/totem/evs.mu:371 */
+/** spec/totem/evs.mu:375 */
 function sendSaved(x: EvsWork): void {
   const { self, state } = x
   const saved = state.saved
@@ -1264,6 +1286,10 @@ function processJoin(
 function startCommit(x: EvsWork): void {
   const { self, state } = x
   const next = Ring$({ rep: self, seq: int(state.heardSeq + 4, 'spec/totem/evs/commit.mu:13:37') })
+  if (x.asked(70, !mayCreate(x, next.seq))) {
+    reserve(x, next.seq)
+  }
+  if (!x.asked(71, mayCreate(x, next.seq))) return // the number is being reserved, and the next join tries again
   enterCommit(
     x,
     CommitToken$({
@@ -1281,17 +1307,17 @@ function startCommit(x: EvsWork): void {
 /**
  * Saves the old ring's id if it is not saved yet, adds this node's entry, adopts the new ring id, writes its sequence number to
  * disk (`stored`), and forwards the token. An entry's `received` means that the member lacks no message of its old ring.
- * (spec/totem/evs/commit.mu:19)
+ * (spec/totem/evs/commit.mu:21)
  */
 function enterCommit(x: EvsWork, c: CommitToken): void {
   const { config, state } = x
-  if (x.asked(70, !state.oldSaved)) {
-    state.oldRing = x.wrote(71, state.ring)
-    state.oldSaved = x.wrote(72, true)
+  if (x.asked(72, !state.oldSaved)) {
+    state.oldRing = x.wrote(73, state.ring)
+    state.oldSaved = x.wrote(74, true)
   }
-  x.become(73, 'Commit')
-  state.oldAru = x.wrote(74, state.aru)
-  state.oldHigh = x.wrote(75, state.high)
+  x.become(75, 'Commit')
+  state.oldAru = x.wrote(76, state.aru)
+  state.oldHigh = x.wrote(77, state.high)
   const mine = Entry$({
     oldRing: state.oldRing,
     aru: state.aru,
@@ -1299,27 +1325,31 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
     received: state.aru === state.high,
   })
   const entries = withEntry(c.entries, mine)
-  state.received = x.wrote(76, itemAt(entries, c.index, 'spec/totem/evs/commit.mu:29:17').received)
-  state.ring = x.wrote(77, c.ring)
-  state.stored = x.wrote(78, c.ring.seq)
-  state.heardSeq = x.wrote(79, Math.max(state.heardSeq, c.ring.seq))
-  state.joining = x.wrote(80, c.members)
-  state.sentLast = x.wrote(81, 0)
-  state.waitedLast = x.wrote(82, 0)
+  state.received = x.wrote(78, itemAt(entries, c.index, 'spec/totem/evs/commit.mu:31:17').received)
+  state.ring = x.wrote(79, c.ring)
+  if (x.asked(80, config.reserve === 0)) {
+    state.stored = x.wrote(81, c.ring.seq)
+  } else {
+    reserve(x, c.ring.seq)
+  }
+  state.heardSeq = x.wrote(82, Math.max(state.heardSeq, c.ring.seq))
+  state.joining = x.wrote(83, c.members)
+  state.sentLast = x.wrote(84, 0)
+  state.waitedLast = x.wrote(85, 0)
   const token = alter(c, {
-    hop: int(c.hop + 1, 'spec/totem/evs/commit.mu:36:31'),
+    hop: int(c.hop + 1, 'spec/totem/evs/commit.mu:38:31'),
     entries,
-    index: int(c.index + 1, 'spec/totem/evs/commit.mu:36:67'),
+    index: int(c.index + 1, 'spec/totem/evs/commit.mu:38:67'),
   })
   state.saved = x.wrote(
-    83,
+    86,
     Forming$({
       kind: 'Forming',
       token,
       next: itemAt(
         token.members,
-        mod(token.index, size(token.members), 'spec/totem/evs/commit.mu:37:43'),
-        'spec/totem/evs/commit.mu:37:29',
+        mod(token.index, size(token.members), 'spec/totem/evs/commit.mu:39:43'),
+        'spec/totem/evs/commit.mu:39:29',
       ),
     }),
   )
@@ -1339,12 +1369,12 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
   const savedAru = state.oldAru
   const savedHigh = state.oldHigh
   const hadReceived = state.received
-  x.become(84, 'Recovery')
-  state.oldAru = x.wrote(85, savedAru)
-  state.oldHigh = x.wrote(86, savedHigh)
-  state.received = x.wrote(87, hadReceived)
-  state.joining = x.wrote(88, c.members)
-  state.entries = x.wrote(89, c.entries)
+  x.become(87, 'Recovery')
+  state.oldAru = x.wrote(88, savedAru)
+  state.oldHigh = x.wrote(89, savedHigh)
+  state.received = x.wrote(90, hadReceived)
+  state.joining = x.wrote(91, c.members)
+  state.entries = x.wrote(92, c.entries)
   const ours = keepPairs(
     mapOf<NodeId, Entry>(
       indices(state.entries).items.map(
@@ -1356,13 +1386,13 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
     ),
     (n, e) => has(moved(x), n),
   )
-  if (x.asked(90, ours.values.some(e2 => !e2.received))) {
+  if (x.asked(93, ours.values.some(e2 => !e2.received))) {
     const low = min(
       concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)),
       'spec/totem/evs/recovery.mu:26:17',
     )
     state.owed = x.wrote(
-      91,
+      94,
       new List<Body>(
         pairs(state.store).filter(([s, m]) => s > low && s <= state.oldHigh).map(
           ([s, m]) => Old$({ kind: 'Old', of: m })
@@ -1370,15 +1400,15 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
       ),
     )
   }
-  state.fresh = x.wrote(92, emptyMap<number, Mcasted>())
-  state.aru = x.wrote(93, 0)
-  state.high = x.wrote(94, 0)
-  state.missed = x.wrote(95, emptyMap<number, number>())
-  state.stuck = x.wrote(96, 0)
-  state.myHop = x.wrote(97, -1)
-  state.unchanged = x.wrote(98, 0)
+  state.fresh = x.wrote(95, emptyMap<number, Mcasted>())
+  state.aru = x.wrote(96, 0)
+  state.high = x.wrote(97, 0)
+  state.missed = x.wrote(98, emptyMap<number, number>())
+  state.stuck = x.wrote(99, 0)
+  state.myHop = x.wrote(100, -1)
+  state.unchanged = x.wrote(101, 0)
   state.saved = x.wrote(
-    99,
+    102,
     Forming$({
       kind: 'Forming',
       token: alter(c, { hop: int(c.hop + 1, 'spec/totem/evs/recovery.mu:36:36') }),
@@ -1409,7 +1439,7 @@ function enterOperational(x: EvsWork): void {
       if (it.kind === 'Old') {
         const { of: inner } = it
         if (x.asked(
-          100,
+          103,
           same(inner.ring, state.oldRing) && inner.seq > state.released && s <= upTo && !has(old, inner.seq),
         )) {
           const key = inner.seq
@@ -1422,9 +1452,9 @@ function enterOperational(x: EvsWork): void {
       }
     }
   }
-  state.store = x.wrote(101, old)
+  state.store = x.wrote(104, old)
   state.safeUpTo = x.wrote(
-    102,
+    105,
     max(
       concat(
         List.of<number>(state.safeUpTo),
@@ -1439,68 +1469,92 @@ function enterOperational(x: EvsWork): void {
   )
   deliver(x)
   x.emit(Moved$({ kind: 'Moved', ring: state.ring, members: transitional }))
-  state.waiting = x.wrote(103, true)
+  state.waiting = x.wrote(106, true)
   let gap: boolean = false as boolean
   for (const [s3, m3] of pairs(keepPairs(old, (s2, m2) => s2 > state.delivered))) {
     gap = gap || s3 > int(state.delivered + 1, 'spec/totem/evs/recovery.mu:69:25')
-    state.delivered = x.wrote(104, s3)
-    if (x.asked(105, has(transitional, m3.from) || !gap)) {
+    state.delivered = x.wrote(107, s3)
+    if (x.asked(108, has(transitional, m3.from) || !gap)) {
       deliverMessage(x, m3)
     }
   }
-  x.become(106, 'Operational')
-  state.joining = x.wrote(107, list)
-  state.members = x.wrote(108, toSet(list))
-  state.proc = x.wrote(109, state.members)
-  state.failed = x.wrote(110, emptySet<NodeId>())
-  state.oldRing = x.wrote(111, state.ring)
-  state.oldSaved = x.wrote(112, false)
-  state.gaveUp = x.wrote(113, false)
+  x.become(109, 'Operational')
+  state.joining = x.wrote(110, list)
+  state.members = x.wrote(111, toSet(list))
+  state.proc = x.wrote(112, state.members)
+  state.failed = x.wrote(113, emptySet<NodeId>())
+  state.oldRing = x.wrote(114, state.ring)
+  state.oldSaved = x.wrote(115, false)
+  state.gaveUp = x.wrote(116, false)
   x.emit(Installed$({ kind: 'Installed', ring: state.ring, members: state.members }))
-  state.store = x.wrote(114, keepPairs(next, (s4, m4) => s4 > top))
-  state.aru = x.wrote(115, upTo)
-  state.high = x.wrote(116, top)
+  state.store = x.wrote(117, keepPairs(next, (s4, m4) => s4 > top))
+  state.aru = x.wrote(118, upTo)
+  state.high = x.wrote(119, top)
   state.delivered = x.wrote(
-    117,
+    120,
     max(concat(new List<number>(next.keys), List.of<number>(0)), 'spec/totem/evs/recovery.mu:86:18'),
   )
-  state.released = x.wrote(118, state.delivered)
-  state.safeUpTo = x.wrote(119, 0)
-  state.lastAru = x.wrote(120, 0)
+  state.released = x.wrote(121, state.delivered)
+  state.safeUpTo = x.wrote(122, 0)
+  state.lastAru = x.wrote(123, 0)
 }
 
-/** Returns the members that the next ring would have. (spec/totem/evs.mu:175) */
+/** The runtime saves the first step before it performs any effect. (spec/totem/evs/reservation.mu:24) */
+function reserveAtStart(x: EvsWork): void {
+  const { config, state } = x
+  if (!x.asked(124, config.reserve > 0)) return // each ring is saved before it is used
+  state.stored = x.wrote(125, reservationFor(x, state.ring.seq))
+  state.reserved = x.wrote(126, state.stored)
+}
+
+/** spec/totem/evs/reservation.mu:30 */
+function reserve(x: EvsWork, seq: number): void {
+  const { state } = x
+  if (!x.asked(127, reservationFor(x, seq) > state.stored)) return // these numbers are reserved
+  state.stored = x.wrote(128, reservationFor(x, seq))
+  x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Evs', number: state.stored }))
+}
+
+/** After an orderly stop, the ring numbers continue without a jump. (spec/totem/evs/reservation.mu:41) */
+function releaseReservation(x: EvsWork): void {
+  const { config, state } = x
+  if (!x.asked(129, config.reserve > 0)) return // nothing is reserved
+  state.stored = x.wrote(130, state.ring.seq)
+  state.reserved = x.wrote(131, Math.min(state.reserved, state.stored))
+}
+
+/** Returns the members that the next ring would have. (spec/totem/evs.mu:178) */
 function candidates({ state }: EvsReading): SortedSet<NodeId> {
   return without(state.proc, state.failed)
 }
 
-/** spec/totem/evs.mu:176 */
+/** spec/totem/evs.mu:179 */
 function isRep({ self, state }: EvsReading): boolean {
   return state.ring.rep === self
 }
 
-/** spec/totem/evs.mu:177 */
+/** spec/totem/evs.mu:180 */
 function hasMessage({ state }: EvsReading, seq: number): boolean {
   return state.phase === 'Recovery' ? has(state.fresh, seq) : has(state.store, seq)
 }
 
 /**
  * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
- * (spec/totem/evs.mu:281)
+ * (spec/totem/evs.mu:285)
  */
 function sendAllowance({ config, state }: EvsReading, token: Token, queued: number): number {
-  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '282:44')), 0)
-  const all = int(int(token.backlog + queued, '283:15') - state.waitedLast, '283:15')
+  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '286:44')), 0)
+  const all = int(int(token.backlog + queued, '287:15') - state.waitedLast, '287:15')
   if (all <= 0) {
     return most
   }
-  const share = div(int(config.window * state.waitedLast, '285:17'), all, '285:17')
+  const share = div(int(config.window * state.waitedLast, '289:17'), all, '289:17')
   return share > 0 ? Math.min(most, share) : most
 }
 
 /**
  * Appends an entry. Among members of the same old ring, it clears `received` for each whose aru is below the highest.
- * (spec/totem/evs/commit.mu:46)
+ * (spec/totem/evs/commit.mu:48)
  */
 function withEntry(entries: List<Entry>, mine: Entry): List<Entry> {
   const all = append(entries, mine)
@@ -1508,7 +1562,7 @@ function withEntry(entries: List<Entry>, mine: Entry): List<Entry> {
     all.items.filter(e => same(e.oldRing, mine.oldRing)),
     e => e.aru,
     [],
-    'spec/totem/evs/commit.mu:48:16',
+    'spec/totem/evs/commit.mu:50:16',
   )
   return new List<Entry>(
     all.items.map(e2 => same(e2.oldRing, mine.oldRing) && e2.aru < most ? alter(e2, { received: false }) : e2),
@@ -1534,6 +1588,19 @@ function moved({ state }: EvsReading): SortedSet<NodeId> {
   )
 }
 
+/** spec/totem/evs/reservation.mu:20 */
+function reservationFor({ config, self }: EvsGiven, seq: number): number {
+  return int(
+    seq + int(config.reserve * size(only(config.peers, n => n >= self)), 'spec/totem/evs/reservation.mu:20:44'),
+    'spec/totem/evs/reservation.mu:20:38',
+  )
+}
+
+/** spec/totem/evs/reservation.mu:21 */
+function mayCreate({ config, state }: EvsReading, seq: number): boolean {
+  return config.reserve === 0 || seq <= state.reserved
+}
+
 const settings: Settings<EvsConfig> = {
   fields: [
     { name: 'peers', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
@@ -1552,6 +1619,7 @@ const settings: Settings<EvsConfig> = {
     { name: 'answersStaleJoins', shape: { kind: 'bool' }, optional: true },
     { name: 'safe', shape: { kind: 'bool' }, optional: true },
     { name: 'renewAt', shape: { kind: 'int' }, optional: true },
+    { name: 'reserve', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     token: () => 3000,
@@ -1569,6 +1637,7 @@ const settings: Settings<EvsConfig> = {
     answersStaleJoins: () => false,
     safe: () => false,
     renewAt: () => 2000000000,
+    reserve: () => 0,
   },
   requires: [
     { holds: ({ config, self }) => has(config.peers, self), reason: 'this node is not in the nodelist' },
@@ -1577,44 +1646,44 @@ const settings: Settings<EvsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 268, column: 8, text: 'seq == lastSeq' },
-  /* 1 */ { kind: 'assign', file, line: 269, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
-  /* 2 */ { kind: 'if', file, line: 270, column: 10, text: 'not armed(mergeCheck)' },
-  /* 3 */ { kind: 'assign', file, line: 272, column: 7, text: 'unchanged := 0', field: 'unchanged' },
-  /* 4 */ { kind: 'assign', file, line: 276, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
-  /* 5 */ { kind: 'assign', file, line: 277, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
-  /* 6 */ { kind: 'when', file, line: 292, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
-  /* 7 */ { kind: 'assign', file, line: 293, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
-  /* 8 */ { kind: 'assign', file, line: 294, column: 5, text: 'released := edge', field: 'released' },
-  /* 9 */ { kind: 'if', file, line: 306, column: 10, text: 'size(asked) < 30' },
-  /* 10 */ { kind: 'assign', file, line: 307, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
-  /* 11 */ { kind: 'if', file, line: 308, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
-  /* 12 */ { kind: 'assign', file, line: 324, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
-  /* 13 */ { kind: 'if', file, line: 325, column: 10, text: 'phase == Recovery' },
-  /* 14 */ { kind: 'assign', file, line: 325, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
-  /* 15 */ { kind: 'assign', file, line: 325, column: 63, text: 'store[seq] := m', field: 'store' },
-  /* 16 */ { kind: 'if', file, line: 329, column: 8, text: 'phase == Recovery' },
-  /* 17 */ { kind: 'assign', file, line: 330, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
-  /* 18 */ { kind: 'if', file, line: 331, column: 15, text: 'awaitingSync' },
-  /* 19 */ { kind: 'assign', file, line: 332, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
-  /* 20 */ { kind: 'assign', file, line: 334, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
-  /* 21 */ { kind: 'if', file, line: 337, column: 8, text: 'count > 0' },
-  /* 22 */ { kind: 'assign', file, line: 337, column: 20, text: 'high := seq', field: 'high' },
-  /* 23 */ { kind: 'while', file, line: 344, column: 11, text: 'at < high and hasMessage(at + 1)' },
-  /* 24 */ { kind: 'assign', file, line: 345, column: 5, text: 'aru := at', field: 'aru' },
-  /* 25 */ { kind: 'assign', file, line: 346, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
-  /* 26 */ { kind: 'if', file, line: 352, column: 8, text: 'retransQueue != []' },
-  /* 27 */ { kind: 'if', file, line: 353, column: 10, text: 'not t.moreOld' },
-  /* 28 */ { kind: 'assign', file, line: 355, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
-  /* 29 */ { kind: 'if', file, line: 357, column: 15, text: 't.moreOld and hasSetMoreOld' },
-  /* 30 */ { kind: 'assign', file, line: 359, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
-  /* 31 */ { kind: 'if', file, line: 363, column: 8, text: 'times == 2' },
-  /* 32 */ { kind: 'assign', file, line: 363, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
-  /* 33 */ { kind: 'assign', file, line: 364, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
-  /* 34 */ { kind: 'if', file, line: 365, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
-  /* 35 */ { kind: 'assign', file, line: 365, column: 54, text: 'received := true', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 366, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
-  /* 37 */ { kind: 'if', file, line: 367, column: 8, text: 'rotations == 2' },
+  /* 0 */ { kind: 'if', file, line: 272, column: 8, text: 'seq == lastSeq' },
+  /* 1 */ { kind: 'assign', file, line: 273, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
+  /* 2 */ { kind: 'if', file, line: 274, column: 10, text: 'not armed(mergeCheck)' },
+  /* 3 */ { kind: 'assign', file, line: 276, column: 7, text: 'unchanged := 0', field: 'unchanged' },
+  /* 4 */ { kind: 'assign', file, line: 280, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
+  /* 5 */ { kind: 'assign', file, line: 281, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
+  /* 6 */ { kind: 'when', file, line: 296, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
+  /* 7 */ { kind: 'assign', file, line: 297, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
+  /* 8 */ { kind: 'assign', file, line: 298, column: 5, text: 'released := edge', field: 'released' },
+  /* 9 */ { kind: 'if', file, line: 310, column: 10, text: 'size(asked) < 30' },
+  /* 10 */ { kind: 'assign', file, line: 311, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
+  /* 11 */ { kind: 'if', file, line: 312, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
+  /* 12 */ { kind: 'assign', file, line: 328, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
+  /* 13 */ { kind: 'if', file, line: 329, column: 10, text: 'phase == Recovery' },
+  /* 14 */ { kind: 'assign', file, line: 329, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
+  /* 15 */ { kind: 'assign', file, line: 329, column: 63, text: 'store[seq] := m', field: 'store' },
+  /* 16 */ { kind: 'if', file, line: 333, column: 8, text: 'phase == Recovery' },
+  /* 17 */ { kind: 'assign', file, line: 334, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
+  /* 18 */ { kind: 'if', file, line: 335, column: 15, text: 'awaitingSync' },
+  /* 19 */ { kind: 'assign', file, line: 336, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
+  /* 20 */ { kind: 'assign', file, line: 338, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
+  /* 21 */ { kind: 'if', file, line: 341, column: 8, text: 'count > 0' },
+  /* 22 */ { kind: 'assign', file, line: 341, column: 20, text: 'high := seq', field: 'high' },
+  /* 23 */ { kind: 'while', file, line: 348, column: 11, text: 'at < high and hasMessage(at + 1)' },
+  /* 24 */ { kind: 'assign', file, line: 349, column: 5, text: 'aru := at', field: 'aru' },
+  /* 25 */ { kind: 'assign', file, line: 350, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
+  /* 26 */ { kind: 'if', file, line: 356, column: 8, text: 'retransQueue != []' },
+  /* 27 */ { kind: 'if', file, line: 357, column: 10, text: 'not t.moreOld' },
+  /* 28 */ { kind: 'assign', file, line: 359, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
+  /* 29 */ { kind: 'if', file, line: 361, column: 15, text: 't.moreOld and hasSetMoreOld' },
+  /* 30 */ { kind: 'assign', file, line: 363, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
+  /* 31 */ { kind: 'if', file, line: 367, column: 8, text: 'times == 2' },
+  /* 32 */ { kind: 'assign', file, line: 367, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
+  /* 33 */ { kind: 'assign', file, line: 368, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
+  /* 34 */ { kind: 'if', file, line: 369, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
+  /* 35 */ { kind: 'assign', file, line: 369, column: 54, text: 'received := true', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 370, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
+  /* 37 */ { kind: 'if', file, line: 371, column: 8, text: 'rotations == 2' },
   /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 47, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
   /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 48, column: 7, text: 'store[m.seq] := m', field: 'store' },
   /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 49, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
@@ -1647,140 +1716,153 @@ const sites: readonly Site[] = [
   /* 67 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 151, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
   /* 68 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 152, column: 7, text: 'proc := proc + theirs', field: 'proc' },
   /* 69 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 153, column: 7, text: 'failed := failed + more', field: 'failed' },
-  /* 70 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 20, column: 8, text: 'not oldSaved' },
-  /* 71 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 21, column: 7, text: 'oldRing := ring', field: 'oldRing' },
-  /* 72 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 22, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
-  /* 73 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 24, column: 5, text: 'become Commit', field: 'phase' },
-  /* 74 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 25, column: 5, text: 'oldAru := aru', field: 'oldAru' },
-  /* 75 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 26, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
-  /* 76 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 29, column: 5, text: 'received := entries[c.index].received', field: 'received' },
-  /* 77 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 30, column: 5, text: 'ring := c.ring', field: 'ring' },
-  /* 78 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 31, column: 5, text: 'stored := c.ring.seq', field: 'stored' },
-  /* 79 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 32, column: 5, text: 'highestRingSeq := max(highestRingSeq, c.ring.seq)', field: 'heardSeq' },
-  /* 80 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 33, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 81 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 34, column: 5, text: 'sentLast := 0', field: 'sentLast' },
-  /* 82 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 35, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
-  /* 83 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 37, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
-  /* 84 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'become Recovery', field: 'phase' },
-  /* 85 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
-  /* 86 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
-  /* 87 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 21, column: 5, text: 'received := hadReceived', field: 'received' },
-  /* 88 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 89 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 23, column: 5, text: 'entries := c.entries', field: 'entries' },
-  /* 90 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 25, column: 8, text: 'exists n, e in ours: not e.received' },
-  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 27, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
-  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
-  /* 93 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 30, column: 5, text: 'aru := 0', field: 'aru' },
-  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 31, column: 5, text: 'high := 0', field: 'high' },
-  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 32, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 96 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 33, column: 5, text: 'aruStalls := 0', field: 'stuck' },
-  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 34, column: 5, text: 'myHop := -1', field: 'myHop' },
-  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 35, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 36, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
-  /* 100 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 53, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
-  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 59, column: 5, text: 'store := old', field: 'store' },
-  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 61, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
-  /* 103 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 64, column: 5, text: 'awaitingSync := true', field: 'waiting' },
-  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 70, column: 7, text: 'delivered := s', field: 'delivered' },
-  /* 105 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 71, column: 10, text: 'm.from in transitional or not gap' },
-  /* 106 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'become Operational', field: 'phase' },
-  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 74, column: 5, text: 'joining := list', field: 'joining' },
-  /* 108 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 75, column: 5, text: 'members := { n for n in list }', field: 'members' },
-  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'proc := members', field: 'proc' },
-  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'failed := {}', field: 'failed' },
-  /* 111 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'oldRing := ring', field: 'oldRing' },
-  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
-  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 80, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
-  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 83, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
-  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 84, column: 5, text: 'aru := upTo', field: 'aru' },
-  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 85, column: 5, text: 'high := top', field: 'high' },
-  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 86, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
-  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'released := delivered', field: 'released' },
-  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
-  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 89, column: 5, text: 'lastAru := 0', field: 'lastAru' },
-  /* 121 */ { kind: 'assign', file, line: 182, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
-  /* 122 */ { kind: 'assign', file, line: 183, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
-  /* 123 */ { kind: 'when', file, line: 191, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
-  /* 124 */ { kind: 'when', file, line: 192, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
-  /* 125 */ { kind: 'when', file, line: 194, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
-  /* 126 */ { kind: 'if', file, line: 196, column: 8, text: 'exhausted' },
-  /* 127 */ { kind: 'when', file, line: 197, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
-  /* 128 */ { kind: 'assign', file, line: 199, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
-  /* 129 */ { kind: 'if', file, line: 202, column: 8, text: 'phase == Operational' },
-  /* 130 */ { kind: 'assign', file, line: 203, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
-  /* 131 */ { kind: 'if', file, line: 217, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
-  /* 132 */ { kind: 'assign', file, line: 217, column: 86, text: 'held := false', field: 'held' },
-  /* 133 */ { kind: 'if', file, line: 219, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
-  /* 134 */ { kind: 'assign', file, line: 227, column: 5, text: 'sentLast := total', field: 'sentLast' },
-  /* 135 */ { kind: 'assign', file, line: 228, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
-  /* 136 */ { kind: 'if', file, line: 229, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
-  /* 137 */ { kind: 'assign', file, line: 232, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
-  /* 138 */ { kind: 'if', file, line: 233, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
-  /* 139 */ { kind: 'assign', file, line: 234, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
-  /* 140 */ { kind: 'assign', file, line: 235, column: 7, text: 'failed := failed + { self }', field: 'failed' },
-  /* 141 */ { kind: 'if', file, line: 237, column: 10, text: 'phase == Recovery' },
-  /* 142 */ { kind: 'assign', file, line: 240, column: 7, text: 'myHop := token.hop', field: 'myHop' },
-  /* 143 */ { kind: 'if', file, line: 242, column: 10, text: 'phase == Recovery' },
-  /* 144 */ { kind: 'assign', file, line: 243, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
-  /* 145 */ { kind: 'if', file, line: 245, column: 10, text: 'not holds' },
-  /* 146 */ { kind: 'if', file, line: 246, column: 10, text: 'phase == Operational' },
-  /* 147 */ { kind: 'if', file, line: 249, column: 10, text: 'holds' },
-  /* 148 */ { kind: 'when', file, line: 262, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
-  /* 149 */ { kind: 'when', file, line: 389, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 150 */ { kind: 'assign', file, line: 390, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 151 */ { kind: 'if', file, line: 391, column: 8, text: 'isRep()' },
-  /* 152 */ { kind: 'when', file, line: 397, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 153 */ { kind: 'assign', file, line: 398, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 154 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
-  /* 155 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 156 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
-  /* 157 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
-  /* 158 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 159 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 23, column: 12, text: 'not oldSaved', reason: 'its ring was abandoned, and the store belongs to the old ring' },
-  /* 160 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
-  /* 161 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 32, column: 8, text: 'not of.body is Old(_) and of.seq <= installSeq and not config.answersStaleJoins' },
-  /* 162 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 36, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
-  /* 163 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 37, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
-  /* 164 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 38, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
-  /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 39, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
-  /* 166 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 68, column: 8, text: 'first' },
-  /* 167 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 68, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
-  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 68, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
-  /* 169 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 76, column: 8, text: 'first' },
-  /* 170 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 76, column: 16, text: 'urgent := next', field: 'urgent' },
-  /* 171 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 76, column: 40, text: 'queue := next', field: 'queue' },
-  /* 172 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 83, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
-  /* 173 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 5, text: 'awaitingSync := false', field: 'waiting' },
-  /* 174 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 85, column: 5, text: 'queue := queue + urgent', field: 'queue' },
-  /* 175 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 86, column: 5, text: 'urgent := []', field: 'urgent' },
-  /* 176 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 87, column: 8, text: 'queue != []' },
-  /* 177 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
-  /* 178 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 179 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 180 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 181 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
-  /* 182 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 184 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
-  /* 185 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
-  /* 186 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
-  /* 187 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 188 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 189 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 190 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 191 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 192 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
-  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
-  /* 194 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
-  /* 195 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 196 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 197 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 198 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 199 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 200 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 201 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
-  /* 202 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 203 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 70 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 14, column: 8, text: 'not mayCreate(next.seq)' },
+  /* 71 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 15, column: 10, text: 'mayCreate(next.seq)', reason: 'the number is being reserved, and the next join tries again' },
+  /* 72 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 22, column: 8, text: 'not oldSaved' },
+  /* 73 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 23, column: 7, text: 'oldRing := ring', field: 'oldRing' },
+  /* 74 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 24, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
+  /* 75 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 26, column: 5, text: 'become Commit', field: 'phase' },
+  /* 76 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 27, column: 5, text: 'oldAru := aru', field: 'oldAru' },
+  /* 77 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 28, column: 5, text: 'oldHigh := high', field: 'oldHigh' },
+  /* 78 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 31, column: 5, text: 'received := entries[c.index].received', field: 'received' },
+  /* 79 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 32, column: 5, text: 'ring := c.ring', field: 'ring' },
+  /* 80 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 33, column: 8, text: 'config.reserve == 0' },
+  /* 81 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 33, column: 30, text: 'stored := c.ring.seq', field: 'stored' },
+  /* 82 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 34, column: 5, text: 'highestRingSeq := max(highestRingSeq, c.ring.seq)', field: 'heardSeq' },
+  /* 83 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 35, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 84 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 36, column: 5, text: 'sentLast := 0', field: 'sentLast' },
+  /* 85 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 37, column: 5, text: 'backlogLast := 0', field: 'waitedLast' },
+  /* 86 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 39, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
+  /* 87 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 18, column: 5, text: 'become Recovery', field: 'phase' },
+  /* 88 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 19, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
+  /* 89 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 20, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
+  /* 90 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 21, column: 5, text: 'received := hadReceived', field: 'received' },
+  /* 91 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 22, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 92 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 23, column: 5, text: 'entries := c.entries', field: 'entries' },
+  /* 93 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 25, column: 8, text: 'exists n, e in ours: not e.received' },
+  /* 94 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 27, column: 7, text: 'retransQueue := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
+  /* 95 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 29, column: 5, text: 'recoveryStore := {}', field: 'fresh' },
+  /* 96 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 30, column: 5, text: 'aru := 0', field: 'aru' },
+  /* 97 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 31, column: 5, text: 'high := 0', field: 'high' },
+  /* 98 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 32, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 99 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 33, column: 5, text: 'aruStalls := 0', field: 'stuck' },
+  /* 100 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 34, column: 5, text: 'myHop := -1', field: 'myHop' },
+  /* 101 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 35, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 102 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 36, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, ringSuccessor(joining, self))', field: 'saved' },
+  /* 103 */ { kind: 'where', file: 'spec/totem/evs/recovery.mu', line: 53, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
+  /* 104 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 59, column: 5, text: 'store := old', field: 'store' },
+  /* 105 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 61, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in transitional])', field: 'safeUpTo' },
+  /* 106 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 64, column: 5, text: 'awaitingSync := true', field: 'waiting' },
+  /* 107 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 70, column: 7, text: 'delivered := s', field: 'delivered' },
+  /* 108 */ { kind: 'if', file: 'spec/totem/evs/recovery.mu', line: 71, column: 10, text: 'm.from in transitional or not gap' },
+  /* 109 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 73, column: 5, text: 'become Operational', field: 'phase' },
+  /* 110 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 74, column: 5, text: 'joining := list', field: 'joining' },
+  /* 111 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 75, column: 5, text: 'members := { n for n in list }', field: 'members' },
+  /* 112 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 76, column: 5, text: 'proc := members', field: 'proc' },
+  /* 113 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 77, column: 5, text: 'failed := {}', field: 'failed' },
+  /* 114 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 78, column: 5, text: 'oldRing := ring', field: 'oldRing' },
+  /* 115 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 79, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
+  /* 116 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 80, column: 5, text: 'failedToReceive := false', field: 'gaveUp' },
+  /* 117 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 83, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
+  /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 84, column: 5, text: 'aru := upTo', field: 'aru' },
+  /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 85, column: 5, text: 'high := top', field: 'high' },
+  /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 86, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
+  /* 121 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'released := delivered', field: 'released' },
+  /* 122 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
+  /* 123 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 89, column: 5, text: 'lastAru := 0', field: 'lastAru' },
+  /* 124 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 25, column: 10, text: 'config.reserve > 0', reason: 'each ring is saved before it is used' },
+  /* 125 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 26, column: 5, text: 'stored := reservationFor(ring.seq)', field: 'stored' },
+  /* 126 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 27, column: 5, text: 'reserved := stored', field: 'reserved' },
+  /* 127 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 31, column: 10, text: 'reservationFor(seq) > stored', reason: 'these numbers are reserved' },
+  /* 128 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 32, column: 5, text: 'stored := reservationFor(seq)', field: 'stored' },
+  /* 129 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 42, column: 10, text: 'config.reserve > 0', reason: 'nothing is reserved' },
+  /* 130 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 43, column: 5, text: 'stored := ring.seq', field: 'stored' },
+  /* 131 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 44, column: 5, text: 'reserved := min(reserved, stored)', field: 'reserved' },
+  /* 132 */ { kind: 'assign', file, line: 185, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
+  /* 133 */ { kind: 'assign', file, line: 186, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
+  /* 134 */ { kind: 'when', file, line: 195, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
+  /* 135 */ { kind: 'when', file, line: 196, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
+  /* 136 */ { kind: 'when', file, line: 198, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
+  /* 137 */ { kind: 'if', file, line: 200, column: 8, text: 'exhausted' },
+  /* 138 */ { kind: 'when', file, line: 201, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
+  /* 139 */ { kind: 'assign', file, line: 203, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
+  /* 140 */ { kind: 'if', file, line: 206, column: 8, text: 'phase == Operational' },
+  /* 141 */ { kind: 'assign', file, line: 207, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
+  /* 142 */ { kind: 'if', file, line: 221, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
+  /* 143 */ { kind: 'assign', file, line: 221, column: 86, text: 'held := false', field: 'held' },
+  /* 144 */ { kind: 'if', file, line: 223, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
+  /* 145 */ { kind: 'assign', file, line: 231, column: 5, text: 'sentLast := total', field: 'sentLast' },
+  /* 146 */ { kind: 'assign', file, line: 232, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
+  /* 147 */ { kind: 'if', file, line: 233, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
+  /* 148 */ { kind: 'assign', file, line: 236, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
+  /* 149 */ { kind: 'if', file, line: 237, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
+  /* 150 */ { kind: 'assign', file, line: 238, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
+  /* 151 */ { kind: 'assign', file, line: 239, column: 7, text: 'failed := failed + { self }', field: 'failed' },
+  /* 152 */ { kind: 'if', file, line: 241, column: 10, text: 'phase == Recovery' },
+  /* 153 */ { kind: 'assign', file, line: 244, column: 7, text: 'myHop := token.hop', field: 'myHop' },
+  /* 154 */ { kind: 'if', file, line: 246, column: 10, text: 'phase == Recovery' },
+  /* 155 */ { kind: 'assign', file, line: 247, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
+  /* 156 */ { kind: 'if', file, line: 249, column: 10, text: 'not holds' },
+  /* 157 */ { kind: 'if', file, line: 250, column: 10, text: 'phase == Operational' },
+  /* 158 */ { kind: 'if', file, line: 253, column: 10, text: 'holds' },
+  /* 159 */ { kind: 'when', file, line: 266, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
+  /* 160 */ { kind: 'when', file, line: 393, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 161 */ { kind: 'assign', file, line: 394, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 162 */ { kind: 'if', file, line: 395, column: 8, text: 'isRep()' },
+  /* 163 */ { kind: 'when', file, line: 401, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 164 */ { kind: 'assign', file, line: 402, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 165 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
+  /* 166 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 167 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
+  /* 168 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
+  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 170 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 23, column: 12, text: 'not oldSaved', reason: 'its ring was abandoned, and the store belongs to the old ring' },
+  /* 171 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
+  /* 172 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 32, column: 8, text: 'not of.body is Old(_) and of.seq <= installSeq and not config.answersStaleJoins' },
+  /* 173 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 36, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
+  /* 174 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 37, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
+  /* 175 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 38, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
+  /* 176 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 39, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
+  /* 177 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 68, column: 8, text: 'first' },
+  /* 178 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 68, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
+  /* 179 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 68, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
+  /* 180 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 76, column: 8, text: 'first' },
+  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 76, column: 16, text: 'urgent := next', field: 'urgent' },
+  /* 182 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 76, column: 40, text: 'queue := next', field: 'queue' },
+  /* 183 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 83, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 184 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 5, text: 'awaitingSync := false', field: 'waiting' },
+  /* 185 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 85, column: 5, text: 'queue := queue + urgent', field: 'queue' },
+  /* 186 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 86, column: 5, text: 'urgent := []', field: 'urgent' },
+  /* 187 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 87, column: 8, text: 'queue != []' },
+  /* 188 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 189 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 190 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 191 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 192 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 194 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 195 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 196 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 197 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
+  /* 198 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 199 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 200 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 201 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 202 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 203 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
+  /* 204 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
+  /* 205 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
+  /* 206 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 207 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 56, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 208 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 57, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 209 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 65, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 210 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 66, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 211 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 72, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 212 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'originated := true', field: 'originated' },
+  /* 213 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 74, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 214 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 75, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 215 */ { kind: 'when', file: 'spec/totem/evs/reservation.mu', line: 36, column: 10, text: 'owner == "Evs"', reason: 'another machine waits for it' },
+  /* 216 */ { kind: 'assign', file: 'spec/totem/evs/reservation.mu', line: 37, column: 5, text: 'reserved := min(number, stored)', field: 'reserved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1837,6 +1919,7 @@ const rules: Rules<EvsConfig, EvsState> = {
     { name: 'quiet', shape: { kind: 'int', min: 0, max: 3 }, durable: false, phases: ['Recovery'] },
     { name: 'installSeq', shape: { kind: 'int' }, durable: false, phases: ['Recovery'] },
     { name: 'rotations', shape: { kind: 'int', min: 0, max: 2 }, durable: false, phases: ['Recovery'] },
+    { name: 'reserved', shape: { kind: 'int' }, durable: false },
   ],
   fresh,
   react,
@@ -1845,14 +1928,14 @@ const rules: Rules<EvsConfig, EvsState> = {
 
 /** spec/totem/evs.mu:50 */
 export const Evs: Machine<EvsConfig, EvsState, {
-  hears: RenewRing | Send | SendTogether | SyncDone | Leave,
-  emits: RingExhausted | Sequenced | Delivered | GatherEntered | Moved | Installed,
+  hears: RenewRing | Send | SendTogether | SyncDone | SaveEnded | Leave,
+  emits: RingExhausted | Sequenced | Delivered | GatherEntered | Moved | Installed | AwaitSave,
   messages: Token | HoldCancel | Mcast | MergeDetect | Join | CommitToken,
 }> = {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '33f2d057b6499e55b6121a2b75a5a35dfcbd6bf6e68cf90c9fd5a9229a1851e4',
+  hash: '733d8689a4cbb59f295b2999ba2579566aaef0e0229f476e891c3deb3283d9f7',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,
@@ -1865,9 +1948,17 @@ export const Evs: Machine<EvsConfig, EvsState, {
     { kind: 'record', name: 'mergeCheck', tag: true, fields: [] },
   ],
   receives: [TokenShape, HoldCancelShape, McastShape, MergeDetectShape, JoinShape, CommitTokenShape],
-  hears: [RenewRingShape, SendShape, SendTogetherShape, SyncDoneShape, LeaveShape],
+  hears: [RenewRingShape, SendShape, SendTogetherShape, SyncDoneShape, SaveEndedShape, LeaveShape],
   sends: [McastShape, TokenShape, CommitTokenShape, HoldCancelShape, JoinShape, MergeDetectShape],
-  emits: [RingExhaustedShape, SequencedShape, DeliveredShape, GatherEnteredShape, MovedShape, InstalledShape],
+  emits: [
+    RingExhaustedShape,
+    SequencedShape,
+    DeliveredShape,
+    GatherEnteredShape,
+    MovedShape,
+    InstalledShape,
+    AwaitSaveShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

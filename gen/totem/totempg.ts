@@ -11,6 +11,7 @@ import {
   emptySet,
   external,
   get,
+  given,
   has,
   indices,
   keepKeys,
@@ -33,6 +34,17 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type DeliveriesStalled,
+  DeliveriesStalledShape,
+  type Dequeued,
+  DequeuedShape,
+  type RingEvent,
+  RingEventShape,
+  type TakeDeliveries,
+  TakeDeliveriesShape,
+  longestStall,
+} from '../totem/delivery-queue.ts'
 import { type Sequenced, SequencedShape } from '../totem/evs/messages.ts'
 import {
   type Body,
@@ -44,6 +56,7 @@ import {
   DeliveredShape,
   type Installed,
   InstalledShape,
+  type Mcasted,
   type Moved,
   MovedShape,
   type Multicast,
@@ -51,6 +64,7 @@ import {
   type Payload,
   type Regular,
   RegularShape,
+  type Ring,
   type Send,
   SendShape,
   type SendTogether,
@@ -81,11 +95,11 @@ import {
  */
 
 const file = 'spec/totem/totempg.mu'
-const { int, itemAt, round, sum, unmatched } = partialOps(file)
+const { delay, int, itemAt, round, sum, unmatched } = partialOps(file)
 
 /**
  * A sender's partly received message: its fragments, their total size, and the continuation number that the next packet must have.
- * While `skipping`, the sender's packets are discarded. (spec/totem/totempg.mu:31)
+ * While `skipping`, the sender's packets are discarded. (spec/totem/totempg.mu:32)
  */
 export type Assembly = Rec & {
   readonly parts: List<Bytes>
@@ -96,7 +110,7 @@ export type Assembly = Rec & {
 
 /**
  * A packet whose last piece is complete: its pieces, its continuation number, and the size of the pieces with their length fields.
- * (spec/totem/totempg.mu:43)
+ * (spec/totem/totempg.mu:44)
  */
 export type Packed = Rec & { readonly pieces: List<Bytes>; readonly continues: number; readonly bytes: number }
 
@@ -125,60 +139,66 @@ export const PackedShape: RecordShape = {
 
 const Assembly$ = maker<Assembly>('parts', 'bytes', 'next', 'skipping')
 const Packet$ = maker<Body>('kind', 'pieces', 'goesOn', 'continues')
+const deliveryStall$ = maker<Named>('kind')
 const Plain$ = maker<Body>('kind', 'payload')
 const Send$ = maker<Send>('kind', 'body', 'urgent')
-const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
-const Straggling$ = maker<Straggling>('kind', 'now')
+const Dequeued$ = maker<Dequeued>('kind', 'event')
 const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
-const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const DeliveriesStalled$ = maker<DeliveriesStalled>('kind', 'full')
+const MessageEvent$ = maker<RingEvent>('kind', 'message')
+const TransitionalEvent$ = maker<RingEvent>('kind', 'ring', 'members')
+const RegularEvent$ = maker<RingEvent>('kind', 'ring', 'members')
 const Packed$ = maker<Packed>('pieces', 'continues', 'bytes')
 const SendTogether$ = maker<SendTogether>('kind', 'before', 'alone', 'both', 'urgent')
+const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
+const Straggling$ = maker<Straggling>('kind', 'now')
+const Regular$ = maker<Regular>('kind', 'ring', 'members')
 
 /** The largest message in bytes, including its group names. Reassembly discards a longer one. */
 export const maxMessageBytes: number = 1114112
 
-/** Encodes a service's message, preceded by its group names. (spec/totem/totempg.mu:21) */
+/** Encodes a service's message, preceded by its group names. (spec/totem/totempg.mu:22) */
 export function encoded(payload: Payload): Bytes {
   return external('totem/totempg.encoded', payload)
 }
 
 /**
  * Decodes a message. The list is empty if no service of this node knows the message.
- * (spec/totem/totempg.mu:23)
+ * (spec/totem/totempg.mu:24)
  */
 export function decoded(message: Bytes): List<Payload> {
   return external('totem/totempg.decoded', message)
 }
 
-/** spec/totem/totempg.mu:24 */
+/** spec/totem/totempg.mu:25 */
 export function sizeOf(bytes: Bytes): number {
   return external('totem/totempg.sizeOf', bytes)
 }
 
-/** Returns the bytes from offset `from` up to, but excluding, `upTo`. (spec/totem/totempg.mu:26) */
+/** Returns the bytes from offset `from` up to, but excluding, `upTo`. (spec/totem/totempg.mu:27) */
 export function cut(bytes: Bytes, from2: number, upTo: number): Bytes {
   return external('totem/totempg.cut', bytes, from2, upTo)
 }
 
-/** spec/totem/totempg.mu:27 */
+/** spec/totem/totempg.mu:28 */
 export function joined(parts: List<Bytes>): Bytes {
   return external('totem/totempg.joined', parts)
 }
 
-/** spec/totem/totempg.mu:36 */
+/** spec/totem/totempg.mu:37 */
 export function emptyAssembly(next: number, skipping: boolean): Assembly {
   return Assembly$({ parts: List.of<Bytes>(), bytes: 0, next, skipping })
 }
 
 /**
  * Returns the bytes available in a packet for pieces and their length fields. It subtracts the packet header and two multicast
- * headers, since recovery encapsulates one multicast in another. (spec/totem/totempg.mu:40)
+ * headers, since recovery encapsulates one multicast in another. (spec/totem/totempg.mu:41)
  */
 export function packetCapacity(netmtu: number): number {
-  return int(int(netmtu - 2 * 45, '40:39') - 8, '40:39')
+  return int(int(netmtu - 2 * 45, '41:39') - 8, '41:39')
 }
 
-/** spec/totem/totempg.mu:45 */
+/** spec/totem/totempg.mu:46 */
 export function body_(packet: Packed): Body {
   return Packet$({ kind: 'Packet', pieces: packet.pieces, goesOn: 0, continues: packet.continues })
 }
@@ -187,6 +207,10 @@ export interface TotempgConfig {
   readonly wire: boolean
   /** The largest packet of the network, in bytes. */
   readonly netmtu: number
+  /** Whether `totem/delivery-queue` applies, and its limits. Daemons that run resources set this. */
+  readonly queues: boolean
+  readonly stallLimit: number
+  readonly queueBytes: number
 }
 
 export interface TotempgState {
@@ -205,12 +229,16 @@ export interface TotempgState {
   readonly straggling: SortedSet<NodeId>
   /** The last packet in the ring's queue, while a message may still join it. */
   readonly last: Packed | null
+  readonly undelivered: List<RingEvent>
+  readonly undeliveredBytes: number
   readonly armed: SortedSet<Named>
 }
 
 type TotempgGiven = Given<TotempgConfig>
 type TotempgReading = Reading<TotempgConfig, TotempgState>
 type TotempgWork = Work<TotempgConfig, TotempgState>
+
+const deliveryStall: Named = deliveryStall$({ kind: 'deliveryStall' })
 
 /** The state before `start`. */
 function fresh(): TotempgState {
@@ -221,6 +249,8 @@ function fresh(): TotempgState {
     synchronising: true,
     straggling: emptySet<NodeId>(),
     last: null,
+    undelivered: List.of<RingEvent>(),
+    undeliveredBytes: 0,
     armed: emptySet(),
   }
 }
@@ -234,6 +264,8 @@ function copy(state: TotempgState): Open<TotempgState> {
     synchronising: state.synchronising,
     straggling: state.straggling,
     last: state.last,
+    undelivered: state.undelivered,
+    undeliveredBytes: state.undeliveredBytes,
     armed: state.armed,
   }
 }
@@ -244,6 +276,9 @@ function react(name: string): Reaction<TotempgWork> {
     .with('start', () => () => {})
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Sequenced', () => (x, { body }) => onSequenced(x, body as Sequenced))
+    .with('TakeDeliveries', () => (x, { body }) => onTakeDeliveries(x, body as TakeDeliveries))
+    .with('Dequeued', () => (x, { body }) => onDequeued(x, body as Dequeued))
+    .with('deliveryStall', () => x => onDeliveryStall(x))
     .with('Delivered', () => (x, { body }) => onDelivered(x, body as Delivered))
     .with('Moved', () => (x, { body }) => onMoved(x, body as Moved))
     .with('Installed', () => (x, { body }) => onInstalled(x, body as Installed))
@@ -251,108 +286,134 @@ function react(name: string): Reaction<TotempgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/totempg.mu:69 */
+/** spec/totem/totempg.mu:74 */
 function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   const { config, state } = x
-  if (x.asked(10, config.wire)) {
+  if (x.asked(25, config.wire)) {
     sendBytes(x, encoded(payload))
   } else {
     x.emit(Send$({ kind: 'Send', body: Plain$({ kind: 'Plain', payload }), urgent: state.synchronising }))
   }
 }
 
-/** The ring has sent the open packet, so no more messages can be added to it. (spec/totem/totempg.mu:104) */
+/** The ring has sent the open packet, so no more messages can be added to it. (spec/totem/totempg.mu:109) */
 function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   const { config, state } = x
-  if (!x.asked(11, config.wire)) return x.refuse(11) // nothing is packed
-  if (!x.asked(12, state.last !== null)) return x.refuse(12) // another one
+  if (!x.asked(26, config.wire)) return x.refuse(26) // nothing is packed
+  if (!x.asked(27, state.last !== null)) return x.refuse(27) // another one
   const open = state.last
   if (open !== null) {
-    if (!x.asked(13, same(of2.body, body_(open)))) return x.refuse(13) // another one
-    state.last = x.wrote(14, null)
+    if (!x.asked(28, same(of2.body, body_(open)))) return x.refuse(28) // another one
+    state.last = x.wrote(29, null)
   } else {}
 }
 
-/** spec/totem/totempg.mu:112 */
-function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
-  const { state } = x
-  const it = of2.body
-  matched: {
-    if (it.kind === 'Plain') {
-      const { payload } = it
-      x.emit(Deliver$({ kind: 'Deliver', payload, from: of2.from }))
-      break matched
-    }
-    if (it.kind === 'Packet') {
-      const { pieces, goesOn, continues } = it
-      if (x.asked(15, has(state.straggling, of2.from) && !state.synchronising)) {
-        if (x.asked(16, continues === 0 || goesOn === 0)) {
-          state.straggling = x.wrote(17, without(state.straggling, setOf<NodeId>([of2.from])))
-        }
-        if (x.asked(18, continues !== 0)) {
-          x.emit(Straggling$({ kind: 'Straggling', now: true }))
-        }
-        assemble(x, of2.from, pieces, goesOn, continues)
-        if (x.asked(19, continues !== 0)) {
-          x.emit(Straggling$({ kind: 'Straggling', now: false }))
-        }
-        break matched
-      }
-    }
-    if (it.kind === 'Packet') {
-      const { pieces: pieces2, goesOn: goesOn2, continues: continues2 } = it
-      assemble(x, of2.from, pieces2, goesOn2, continues2)
-      break matched
-    }
-    if (it.kind === 'Old') {
-      x.ignore('the ring unwraps encapsulated messages itself')
-      break matched
-    }
-    unmatched('113:5')
-  }
-}
-
-/** spec/totem/totempg.mu:152 */
-function onMoved(x: TotempgWork, { ring, members }: Moved): void {
-  x.emit(Transitional$({ kind: 'Transitional', ring, members }))
-}
-
-/** The ring emits this after the last message of the old ring. (spec/totem/totempg.mu:154) */
-function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): void {
+/** spec/totem/delivery-queue.mu:43 */
+function onTakeDeliveries(x: TotempgWork, { count, waited }: TakeDeliveries): void {
   const { config, state } = x
-  state.last = x.wrote(20, null)
-  state.synchronising = x.wrote(21, true)
-  state.open = x.wrote(22, keepKeys(state.open, members))
-  state.openThen = x.wrote(23, emptyMap<NodeId, Assembly>())
-  if (x.asked(24, config.wire)) {
-    state.straggling = x.wrote(25, members)
+  if (!x.asked(30, size(state.undelivered) !== 0)) return x.refuse(30) // the queue is empty
+  for (const event of take(state.undelivered, count).items) {
+    state.undeliveredBytes = x.wrote(
+      31,
+      int(state.undeliveredBytes - bytesOf(event), 'spec/totem/delivery-queue.mu:46:27'),
+    )
+    x.emit(Dequeued$({ kind: 'Dequeued', event }))
   }
-  x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
+  state.undelivered = x.wrote(32, drop(state.undelivered, count))
+  if (x.asked(33, size(state.undelivered) === 0)) {
+    x.cancel(deliveryStall)
+  } else {
+    x.arm(
+      deliveryStall,
+      delay(
+        Math.min(
+          config.stallLimit,
+          Math.max(
+            0,
+            int(
+              int(config.stallLimit * 2, 'spec/totem/delivery-queue.mu:53:60') - waited,
+              'spec/totem/delivery-queue.mu:53:60',
+            ),
+          ),
+        ),
+        'spec/totem/delivery-queue.mu:53:7',
+      ),
+    )
+  }
 }
 
-/** spec/totem/totempg.mu:162 */
+/** spec/totem/delivery-queue.mu:57 */
+function onDequeued(x: TotempgWork, { event }: Dequeued): void {
+  if (event.kind === 'MessageEvent') {
+    const { message } = event
+    passMessage(x, message)
+  } else if (event.kind === 'TransitionalEvent') {
+    const { ring, members } = event
+    x.emit(Transitional$({ kind: 'Transitional', ring, members }))
+  } else {
+    const { ring: ring2, members: members2 } = event
+    passRegular(x, ring2, members2)
+  }
+}
+
+/** spec/totem/delivery-queue.mu:65 */
+function onDeliveryStall(x: TotempgWork): void {
+  x.emit(DeliveriesStalled$({ kind: 'DeliveriesStalled', full: false }))
+}
+
+/** spec/totem/totempg.mu:126 */
+function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
+  const { config } = x
+  if (x.asked(34, config.queues)) {
+    enqueue(x, MessageEvent$({ kind: 'MessageEvent', message: of2 }))
+  } else {
+    passMessage(x, of2)
+  }
+}
+
+/** spec/totem/totempg.mu:169 */
+function onMoved(x: TotempgWork, { ring, members }: Moved): void {
+  const { config } = x
+  if (x.asked(35, config.queues)) {
+    enqueue(x, TransitionalEvent$({ kind: 'TransitionalEvent', ring, members }))
+  } else {
+    x.emit(Transitional$({ kind: 'Transitional', ring, members }))
+  }
+}
+
+/** The ring emits this after the last message of the old ring. (spec/totem/totempg.mu:177) */
+function onInstalled(x: TotempgWork, { ring, members }: Installed): void {
+  const { config } = x
+  if (x.asked(36, config.queues)) {
+    enqueue(x, RegularEvent$({ kind: 'RegularEvent', ring, members }))
+  } else {
+    passRegular(x, ring, members)
+  }
+}
+
+/** spec/totem/totempg.mu:188 */
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
-  state.synchronising = x.wrote(26, false)
-  state.last = x.wrote(27, null)
+  state.synchronising = x.wrote(37, false)
+  state.last = x.wrote(38, null)
 }
 
 /**
  * Adds a message to the open packet if it fits. Otherwise it sends one new packet, or several that are chained by fragment numbers.
- * (spec/totem/totempg.mu:78)
+ * (spec/totem/totempg.mu:83)
  */
 function sendBytes(x: TotempgWork, message: Bytes): void {
   const { config, state } = x
-  const most = int(packetCapacity(config.netmtu) - 2, '79:16')
+  const most = int(packetCapacity(config.netmtu) - 2, '84:16')
   const size2 = sizeOf(message)
   const open = state.last
   matched: {
     if (open !== null) {
-      if (x.asked(0, int(int(open.bytes + 2, '82:24') + size2, '82:24') <= packetCapacity(config.netmtu))) {
+      if (x.asked(0, int(int(open.bytes + 2, '87:24') + size2, '87:24') <= packetCapacity(config.netmtu))) {
         const both = Packed$({
           pieces: append(open.pieces, message),
           continues: open.continues,
-          bytes: int(int(open.bytes + 2, '83:73') + size2, '83:73'),
+          bytes: int(int(open.bytes + 2, '88:73') + size2, '88:73'),
         })
         x.emit(SendTogether$({
           kind: 'SendTogether',
@@ -368,26 +429,26 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
     {
       let at2: number = 0
       let continues: number = 0
-      for (let turn = 0; x.asked(2, int(at2 + most, '90:15') < size2); turn++) {
-        round(turn, 10000, '90:9')
-        state.fragment = x.wrote(3, state.fragment === 255 ? 1 : int(state.fragment + 1, '91:54'))
+      for (let turn = 0; x.asked(2, int(at2 + most, '95:15') < size2); turn++) {
+        round(turn, 10000, '95:9')
+        state.fragment = x.wrote(3, state.fragment === 255 ? 1 : int(state.fragment + 1, '96:54'))
         x.emit(Send$({
           kind: 'Send',
           body: Packet$({
             kind: 'Packet',
-            pieces: List.of<Bytes>(cut(message, at2, int(at2 + most, '92:52'))),
+            pieces: List.of<Bytes>(cut(message, at2, int(at2 + most, '97:52'))),
             goesOn: state.fragment,
             continues,
           }),
           urgent: state.synchronising,
         }))
         continues = state.fragment
-        at2 = int(at2 + most, '94:17')
+        at2 = int(at2 + most, '99:17')
       }
       const end = Packed$({
         pieces: List.of<Bytes>(cut(message, at2, size2)),
         continues,
-        bytes: int(int(2 + size2, '96:63') - at2, '96:63'),
+        bytes: int(int(2 + size2, '101:63') - at2, '101:63'),
       })
       x.emit(Send$({ kind: 'Send', body: body_(end), urgent: state.synchronising }))
       state.last = x.wrote(4, end)
@@ -396,85 +457,183 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
   }
 }
 
+/** spec/totem/delivery-queue.mu:36 */
+function enqueue(x: TotempgWork, event: RingEvent): void {
+  const { config, state } = x
+  if (x.asked(5, size(state.undelivered) === 0)) {
+    x.arm(deliveryStall, config.stallLimit)
+  }
+  state.undelivered = x.wrote(6, append(state.undelivered, event))
+  state.undeliveredBytes = x.wrote(
+    7,
+    int(state.undeliveredBytes + bytesOf(event), 'spec/totem/delivery-queue.mu:39:25'),
+  )
+  if (x.asked(8, state.undeliveredBytes > config.queueBytes)) {
+    x.emit(DeliveriesStalled$({ kind: 'DeliveriesStalled', full: true }))
+  }
+}
+
+/** spec/totem/totempg.mu:129 */
+function passMessage(x: TotempgWork, of2: Mcasted): void {
+  const { state } = x
+  const it = of2.body
+  matched: {
+    if (it.kind === 'Plain') {
+      const { payload } = it
+      x.emit(Deliver$({ kind: 'Deliver', payload, from: of2.from }))
+      break matched
+    }
+    if (it.kind === 'Packet') {
+      const { pieces, goesOn, continues } = it
+      if (x.asked(9, has(state.straggling, of2.from) && !state.synchronising)) {
+        if (x.asked(10, continues === 0 || goesOn === 0)) {
+          state.straggling = x.wrote(11, without(state.straggling, setOf<NodeId>([of2.from])))
+        }
+        if (x.asked(12, continues !== 0)) {
+          x.emit(Straggling$({ kind: 'Straggling', now: true }))
+        }
+        assemble(x, of2.from, pieces, goesOn, continues)
+        if (x.asked(13, continues !== 0)) {
+          x.emit(Straggling$({ kind: 'Straggling', now: false }))
+        }
+        break matched
+      }
+    }
+    if (it.kind === 'Packet') {
+      const { pieces: pieces2, goesOn: goesOn2, continues: continues2 } = it
+      assemble(x, of2.from, pieces2, goesOn2, continues2)
+      break matched
+    }
+    if (it.kind === 'Old') {
+      // the ring unwraps encapsulated messages itself
+      break matched
+    }
+    unmatched('130:5')
+  }
+}
+
 /**
  * Reassembles and delivers a packet's messages. If the beginning of its first piece is missing, the whole packet is discarded, and
  * the sender's next packets too, up to one whose `goesOn` is at most 1 (corosync's rule). A packet that continues nothing is accepted.
- * (spec/totem/totempg.mu:128)
+ * (spec/totem/totempg.mu:145)
  */
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x
   const known = get(state.synchronising ? state.openThen : state.open, peer)
   const before2 = continues === 0 ? emptyAssembly(0, false) : known ?? emptyAssembly(0, false)
   let after: Assembly = before2
-  if (x.asked(5, before2.skipping)) {
+  if (x.asked(14, before2.skipping)) {
     after = emptyAssembly(0, goesOn > 1)
-  } else if (x.asked(6, continues !== before2.next)) {
+  } else if (x.asked(15, continues !== before2.next)) {
     after = emptyAssembly(0, goesOn !== 0)
   } else {
     const whole = goesOn === 0 ? pieces : take(pieces, size(pieces) - 1)
     for (const i of indices(whole).items) {
       const message: Bytes = i === 0
-        ? joined(append(before2.parts, itemAt(whole, 0, '140:66')))
-        : itemAt(whole, i, '140:82')
+        ? joined(append(before2.parts, itemAt(whole, 0, '157:66')))
+        : itemAt(whole, i, '157:82')
       for (const payload of decoded(message).items) {
         x.emit(Deliver$({ kind: 'Deliver', payload, from: peer }))
       }
     }
     const rest = goesOn === 0 ? List.of<Bytes>() : drop(pieces, size(pieces) - 1)
     const held = size(whole) === 0 ? before2 : emptyAssembly(0, false)
-    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '145:32'), '145:19')
+    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '162:32'), '162:19')
     after = bytes > maxMessageBytes
       ? emptyAssembly(0, true)
       : Assembly$({ parts: concat(held.parts, rest), bytes, next: goesOn, skipping: false })
   }
-  if (x.asked(7, state.synchronising)) {
-    state.openThen = x.wrote(8, put(state.openThen, peer, after))
+  if (x.asked(16, state.synchronising)) {
+    state.openThen = x.wrote(17, put(state.openThen, peer, after))
   } else {
-    state.open = x.wrote(9, put(state.open, peer, after))
+    state.open = x.wrote(18, put(state.open, peer, after))
   }
+}
+
+/** spec/totem/totempg.mu:180 */
+function passRegular(x: TotempgWork, installed: Ring, members: SortedSet<NodeId>): void {
+  const { config, state } = x
+  state.last = x.wrote(19, null)
+  state.synchronising = x.wrote(20, true)
+  state.open = x.wrote(21, keepKeys(state.open, members))
+  state.openThen = x.wrote(22, emptyMap<NodeId, Assembly>())
+  if (x.asked(23, config.wire)) {
+    state.straggling = x.wrote(24, members)
+  }
+  x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
+}
+
+/** An estimate of the memory that an event takes. (spec/totem/totempg.mu:120) */
+function bytesOf(event: RingEvent): number {
+  if (event.kind === 'MessageEvent') {
+    const { message } = event
+    return int(
+      500 +
+        given(message.body, it => it.kind === 'Packet' ? sum(it.pieces.items.map(one => sizeOf(one)), '122:59') : 0),
+      '122:7',
+    )
+  }
+  return 500
 }
 
 const settings: Settings<TotempgConfig> = {
   fields: [
     { name: 'wire', shape: { kind: 'bool' }, optional: true },
     { name: 'netmtu', shape: { kind: 'int' }, optional: true },
+    { name: 'queues', shape: { kind: 'bool' }, optional: true },
+    { name: 'stallLimit', shape: { kind: 'duration' }, optional: true },
+    { name: 'queueBytes', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     wire: () => false,
     netmtu: () => 1500,
+    queues: () => false,
+    stallLimit: () => longestStall,
+    queueBytes: () => 268435456,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 82, column: 24, text: 'open.bytes + 2 + size <= packetCapacity(config.netmtu)' },
-  /* 1 */ { kind: 'assign', file, line: 85, column: 9, text: 'last := Some(both)', field: 'last' },
-  /* 2 */ { kind: 'while', file, line: 90, column: 15, text: 'at + most < size' },
-  /* 3 */ { kind: 'assign', file, line: 91, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
-  /* 4 */ { kind: 'assign', file, line: 98, column: 9, text: 'last := Some(end)', field: 'last' },
-  /* 5 */ { kind: 'if', file, line: 133, column: 8, text: 'before.skipping' },
-  /* 6 */ { kind: 'if', file, line: 135, column: 15, text: 'continues != before.next' },
-  /* 7 */ { kind: 'if', file, line: 149, column: 8, text: 'synchronising' },
-  /* 8 */ { kind: 'assign', file, line: 149, column: 24, text: 'openDuringSync[peer] := after', field: 'openThen' },
-  /* 9 */ { kind: 'assign', file, line: 149, column: 63, text: 'open[peer] := after', field: 'open' },
-  /* 10 */ { kind: 'if', file, line: 70, column: 8, text: 'config.wire' },
-  /* 11 */ { kind: 'when', file, line: 105, column: 10, text: 'config.wire', reason: 'nothing is packed' },
-  /* 12 */ { kind: 'when', file, line: 106, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
-  /* 13 */ { kind: 'when', file, line: 106, column: 33, text: 'of.body == body(open)', reason: 'another one' },
-  /* 14 */ { kind: 'assign', file, line: 107, column: 5, text: 'last := None', field: 'last' },
-  /* 15 */ { kind: 'where', file, line: 115, column: 47, text: 'of.from in straggling and not synchronising' },
-  /* 16 */ { kind: 'if', file, line: 116, column: 12, text: 'continues == 0 or goesOn == 0' },
-  /* 17 */ { kind: 'assign', file, line: 116, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
-  /* 18 */ { kind: 'if', file, line: 117, column: 12, text: 'continues != 0' },
-  /* 19 */ { kind: 'if', file, line: 119, column: 12, text: 'continues != 0' },
-  /* 20 */ { kind: 'assign', file, line: 155, column: 5, text: 'last := None', field: 'last' },
-  /* 21 */ { kind: 'assign', file, line: 156, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 22 */ { kind: 'assign', file, line: 157, column: 5, text: 'open := open & members', field: 'open' },
-  /* 23 */ { kind: 'assign', file, line: 158, column: 5, text: 'openDuringSync := {}', field: 'openThen' },
-  /* 24 */ { kind: 'if', file, line: 159, column: 8, text: 'config.wire' },
-  /* 25 */ { kind: 'assign', file, line: 159, column: 22, text: 'straggling := members', field: 'straggling' },
-  /* 26 */ { kind: 'assign', file, line: 163, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 27 */ { kind: 'assign', file, line: 164, column: 5, text: 'last := None', field: 'last' },
+  /* 0 */ { kind: 'where', file, line: 87, column: 24, text: 'open.bytes + 2 + size <= packetCapacity(config.netmtu)' },
+  /* 1 */ { kind: 'assign', file, line: 90, column: 9, text: 'last := Some(both)', field: 'last' },
+  /* 2 */ { kind: 'while', file, line: 95, column: 15, text: 'at + most < size' },
+  /* 3 */ { kind: 'assign', file, line: 96, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
+  /* 4 */ { kind: 'assign', file, line: 103, column: 9, text: 'last := Some(end)', field: 'last' },
+  /* 5 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 37, column: 8, text: 'undelivered == []' },
+  /* 6 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 38, column: 5, text: 'undelivered := append(undelivered, event)', field: 'undelivered' },
+  /* 7 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 39, column: 5, text: 'undeliveredBytes := undeliveredBytes + bytesOf(event)', field: 'undeliveredBytes' },
+  /* 8 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 40, column: 8, text: 'undeliveredBytes > config.queueBytes' },
+  /* 9 */ { kind: 'where', file, line: 132, column: 47, text: 'of.from in straggling and not synchronising' },
+  /* 10 */ { kind: 'if', file, line: 133, column: 12, text: 'continues == 0 or goesOn == 0' },
+  /* 11 */ { kind: 'assign', file, line: 133, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
+  /* 12 */ { kind: 'if', file, line: 134, column: 12, text: 'continues != 0' },
+  /* 13 */ { kind: 'if', file, line: 136, column: 12, text: 'continues != 0' },
+  /* 14 */ { kind: 'if', file, line: 150, column: 8, text: 'before.skipping' },
+  /* 15 */ { kind: 'if', file, line: 152, column: 15, text: 'continues != before.next' },
+  /* 16 */ { kind: 'if', file, line: 166, column: 8, text: 'synchronising' },
+  /* 17 */ { kind: 'assign', file, line: 166, column: 24, text: 'openDuringSync[peer] := after', field: 'openThen' },
+  /* 18 */ { kind: 'assign', file, line: 166, column: 63, text: 'open[peer] := after', field: 'open' },
+  /* 19 */ { kind: 'assign', file, line: 181, column: 5, text: 'last := None', field: 'last' },
+  /* 20 */ { kind: 'assign', file, line: 182, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 21 */ { kind: 'assign', file, line: 183, column: 5, text: 'open := open & members', field: 'open' },
+  /* 22 */ { kind: 'assign', file, line: 184, column: 5, text: 'openDuringSync := {}', field: 'openThen' },
+  /* 23 */ { kind: 'if', file, line: 185, column: 8, text: 'config.wire' },
+  /* 24 */ { kind: 'assign', file, line: 185, column: 22, text: 'straggling := members', field: 'straggling' },
+  /* 25 */ { kind: 'if', file, line: 75, column: 8, text: 'config.wire' },
+  /* 26 */ { kind: 'when', file, line: 110, column: 10, text: 'config.wire', reason: 'nothing is packed' },
+  /* 27 */ { kind: 'when', file, line: 111, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
+  /* 28 */ { kind: 'when', file, line: 111, column: 33, text: 'of.body == body(open)', reason: 'another one' },
+  /* 29 */ { kind: 'assign', file, line: 112, column: 5, text: 'last := None', field: 'last' },
+  /* 30 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 44, column: 10, text: 'undelivered != []', reason: 'the queue is empty' },
+  /* 31 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 46, column: 7, text: 'undeliveredBytes := undeliveredBytes - bytesOf(event)', field: 'undeliveredBytes' },
+  /* 32 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 49, column: 5, text: 'undelivered := drop(undelivered, count)', field: 'undelivered' },
+  /* 33 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 50, column: 8, text: 'undelivered == []' },
+  /* 34 */ { kind: 'if', file, line: 127, column: 8, text: 'config.queues' },
+  /* 35 */ { kind: 'if', file, line: 170, column: 8, text: 'config.queues' },
+  /* 36 */ { kind: 'if', file, line: 178, column: 8, text: 'config.queues' },
+  /* 37 */ { kind: 'assign', file, line: 189, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 38 */ { kind: 'assign', file, line: 190, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {
@@ -485,30 +644,50 @@ const rules: Rules<TotempgConfig, TotempgState> = {
     { name: 'synchronising', shape: { kind: 'bool' }, durable: false },
     { name: 'straggling', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'last', shape: { kind: 'option', of: PackedShape }, durable: false },
+    { name: 'undelivered', shape: { kind: 'list', of: RingEventShape }, durable: false },
+    { name: 'undeliveredBytes', shape: { kind: 'int' }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<TotempgState, Open<TotempgState>>(before, write),
 }
 
-/** spec/totem/totempg.mu:47 */
+/** spec/totem/totempg.mu:48 */
 export const Totempg: Machine<TotempgConfig, TotempgState, {
-  hears: Multicast | Sequenced | Delivered | Moved | Installed | SyncDone,
-  emits: SendTogether | Send | Deliver | Straggling | Transitional | Regular,
+  hears: Multicast | Sequenced | TakeDeliveries | Dequeued | Delivered | Moved | Installed | SyncDone,
+  emits: SendTogether | Send | DeliveriesStalled | Deliver | Straggling | Regular | Dequeued | Transitional,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Totempg',
   module: 'totem/totempg',
-  hash: 'af4344991ee3fe003949f80c1a0a23b8fca68c58a4730efe28e0406aa0bf3b87',
+  hash: 'b4fb196c71560274cce7940c404b14417456f956158b515bccbe194d214f3d39',
   config: settings.fields,
   phases: [],
   state: rules.state,
-  timers: [],
+  timers: [{ kind: 'record', name: 'deliveryStall', tag: true, fields: [] }],
   receives: [],
-  hears: [MulticastShape, SequencedShape, DeliveredShape, MovedShape, InstalledShape, SyncDoneShape],
+  hears: [
+    MulticastShape,
+    SequencedShape,
+    TakeDeliveriesShape,
+    DequeuedShape,
+    DeliveredShape,
+    MovedShape,
+    InstalledShape,
+    SyncDoneShape,
+  ],
   sends: [],
-  emits: [SendTogetherShape, SendShape, DeliverShape, StragglingShape, TransitionalShape, RegularShape],
+  emits: [
+    SendTogetherShape,
+    SendShape,
+    DeliveriesStalledShape,
+    DeliverShape,
+    StragglingShape,
+    RegularShape,
+    DequeuedShape,
+    TransitionalShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -93,6 +93,8 @@ machine Controller {
     survivesFailedPlans: bool = false
     /// Whether `Proposal` has an effect. Only the checks of the gate set this.
     takesProposals: bool = false
+    /// Whether `cluster/controller/sightings` applies. Daemons set this.
+    awaitsSaves: bool = false
   }
   /// `Waiting`: the configuration or the status reports of a new ring are incomplete. `Acting`: the controller executes transitions.
   phases Waiting, Acting
@@ -218,6 +220,8 @@ machine Controller {
   on Loaded(cluster) { replica.cluster := cluster }
 
   include cluster/controller/status-exchange
+
+  include cluster/controller/sightings
 
   /// Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
   on Announced(msg, from) in Waiting {

@@ -5,11 +5,12 @@
 /// Grants and revocations arrive as requests (`ApplyRequest`), and are ordered by their `SequenceNumber`. On a new ring, the members
 /// multicast those that they know (`TicketReport`), and the latest wins for each ticket. The first member whose timer fires multicasts
 /// `Expired`, which revokes that grant on all members. The node that received the request times the lease from then. The others time it
-/// from its delivery, which is on the same ring, and so at most one token timeout later.
+/// from its arrival, which is on the same ring, and so at most one token timeout later.
 ///
 /// cluster/models/leases checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
 /// restore a grant (`notRestored`, in `GrantAfterReboot`).
 
+use totem/delivery-queue: TakeDeliveries
 use totem/types: Ring, Regular
 use cluster/messages: Grant, SequenceNumber, Announce, Announced, SubmitRequest, ApplyRequest, Synchronized,
   StateSetAside, TicketsChanged, precedes
@@ -31,10 +32,14 @@ machine Leases {
     revocations: map<text, SequenceNumber> = {}
     /// The current ring, and the number of grants made on it.
     position: SequenceNumber = SequenceNumber(ring: Ring(rep: self, seq: 0), index: 0)
+    /// How long the messages that are being delivered have waited in this node's queue.
+    lag: duration = 0s
   }
   timer expires(ticket: text) = 600s
 
   on Regular(ring) { position := SequenceNumber(ring: ring, index: 0) }
+
+  on TakeDeliveries(waited) { lag := waited }
 
   on StateSetAside(established) {
     if not established { revoked := {} }
@@ -85,7 +90,7 @@ machine Leases {
     match order {
       LeaseTicket(ticket, validFor, standby) => {
         grant(ticket, standby, true)
-        if from != self { arm expires(ticket) for validFor }
+        if from != self { arm expires(ticket) for max(0s, validFor - lag) }
         if not armed(expires(ticket)) { expire(ticket) }
       }
       SetTicket(ticket, granted, standby) => if granted {

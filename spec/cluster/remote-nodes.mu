@@ -338,8 +338,7 @@ machine RemoteNodes {
     }
   }
 
-  /// Starts a round of `StoredAck`. Durable state is saved before a step's messages are sent, so `StoredAck` proves that `seen` is on
-  /// disk.
+  /// Starts a round of `StoredAck`. That message waits for the save of `seen` (see `savedBefore` in `cluster/stacks`).
   routine beginRound() {
     storing := unstored
     unstored := {}

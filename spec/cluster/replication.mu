@@ -141,6 +141,8 @@ machine Replicator {
     checksStorage: bool = false
     /// Whether `cluster/replication/commits` applies. Daemons set this. Without it, every stored change counts as committed.
     tracksCommits: bool = false
+    /// Whether `cluster/replication/slow-saves` applies. Daemons set this.
+    awaitsSaves: bool = false
     /// The newest version of the controllers' protocol that this node has.
     protocol: int = protocolVersion
   }
@@ -178,6 +180,8 @@ machine Replicator {
   include cluster/replication/introductions
 
   include cluster/replication/commits
+
+  include cluster/replication/slow-saves
 
   include cluster/replication/adoption
 

@@ -3,6 +3,7 @@
 
 use totem/types: Multicast, Deliver, Regular
 use totem/evs: Evs
+use totem/saves: AwaitSave, SaveEnded
 use totem/totempg: Totempg
 use totem/sync: Sync
 use groups/cpg: Cpg
@@ -45,6 +46,13 @@ const controllers: text = "muster-resources-4"
 /// The process id field of a multicast is 1 for a whole message, and `count * mostParts + index` for a fragment.
 const mostParts: int = 10_000
 
+/// The machine whose durable state this message vouches for. Later messages may overtake it.
+fn savedBefore(msg: ControllerMessage): text? = match msg {
+  StoredAck(_) => Some("Controller")
+  SwitchOnConsent(_, _) => Some("FenceScheduler")
+  _ => None
+}
+
 /// Carries the controllers' messages as CPG multicasts. A large message, such as a CIB, is fragmented, and takes the position of its
 /// last fragment in the total order. If the ring ends before that, the message is lost, as any message may be in a membership change.
 /// `WordsInParts` (cluster/models/fragmentation) checks that fragments of different messages are never combined (`neverMixed`).
@@ -52,12 +60,30 @@ machine ControllerWords {
   config {
     /// The fragment size, in bytes.
     largestPart: int = 262_144
+    /// Whether the messages of `savedBefore` wait for their saves. Daemons set this.
+    awaitsSaves: bool = false
   }
   state {
     /// For each sender, the fragments received so far of its current message.
     begun: map<Node, list<text>> = {}
+    /// The messages that wait for a save, by the number of their `AwaitSave`. These are negative, unlike those of the machines above.
+    unsaved: map<int, ControllerMessage> = {}
   }
   on Announce(msg) {
+    if savedBefore(msg) is Some(owner) and config.awaitsSaves {
+      let number = min(keys(unsaved) + { 0 }) - 1
+      unsaved[number] := msg
+      emit AwaitSave(owner, number)
+    } else {
+      multicastMessage(msg)
+    }
+  }
+  on SaveEnded(number) {
+    when number in unsaved else "another machine waits for it"
+    multicastMessage(unsaved[number])
+    unsaved := unsaved - { number }
+  }
+  routine multicastMessage(msg: ControllerMessage) {
     let body = written(msg)
     let count = (sizeOf(body) - 1) div config.largestPart + 1
     if count == 1 {

@@ -42,6 +42,7 @@
 /// at the view that lists a process in `joined`. A loss of quorum without a new ring or round takes effect with the next one. A filter
 /// serves one group. A paused node is treated as a slow one.
 
+use totem/saves: AwaitSave, SaveEnded
 use totem/types: Ring, Stamp, ViewId, View, Standing, Memory, Report
 use groups/view-filter-messages: Reason, Cause, FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum,
   ToGroup, LeaveGroup, RejoinWithState, Restarted, Gone, NameWinner, Received, Dropped, Event, Position, Published,
@@ -58,6 +59,8 @@ machine ViewFilter {
     /// Whether at most one partition can be quorate. If not, as with two_node, the group blocks while a member of the latest view is
     /// absent, until `NameWinner` confirms that it was fenced.
     uniqueQuorum: bool = true
+    /// Whether `Ready` waits for the save of its view (see `totem/saves`). Daemons set this.
+    awaitsSaves: bool = false
   }
   require match config.participants {
     None => true
@@ -92,6 +95,8 @@ machine ViewFilter {
     pending: list<text> = []
     /// The number of membership events published in this round.
     position: int = 0
+    /// The exchanges whose view is being saved, oldest first.
+    unsavedViews: list<Stamp> = []
   }
   state in Exchanging, Blocked, Installing {
     reports: map<Node, Report> = {}
@@ -159,9 +164,20 @@ machine ViewFilter {
           )
         )
         emit ExchangeDecided(at: at, foreign: foreign())
-        emit FilterSend(message: Ready(at))
+        if config.awaitsSaves {
+          unsavedViews := append(unsavedViews, at)
+          emit AwaitSave(owner: "ViewFilter", number: 0)
+        } else {
+          emit FilterSend(message: Ready(at))
+        }
       }
     }
+  }
+
+  on SaveEnded(owner) {
+    when owner == "ViewFilter" and unsavedViews != [] else "another machine waits for it"
+    if unsavedViews[0] == at { emit FilterSend(message: Ready(unsavedViews[0])) }
+    unsavedViews := drop(unsavedViews, 1)
   }
 
   routine installOrEvict(coming: View) {

@@ -182,7 +182,8 @@ machine Satellite {
   durable {
     /// The incarnation number, incremented at each start.
     incarnation as "life": int = 0
-    /// The latest accepted epoch. No earlier one is accepted, even after a restart.
+    /// The latest accepted epoch. No earlier one is accepted, even after a restart. A session does not wait for its save, or a slow disk
+    /// would cost the satellite each new parent. Only a parent of another quorate ring could use an epoch that a crash has lost.
     sessionEpoch as "bond": SequenceNumber = SequenceNumber(ring: Ring(rep: self, seq: 0), index: 0, part: None)
   }
   state {

@@ -47,6 +47,11 @@ signal CibRead
 signal WriteCib(entry: TicketEntry, owner: Node?, term: int, validFor: duration, repeated: bool, observe: bool)
 signal CibWritten(outcome: WriteOutcome)
 
+/// A grant is written only when the member has saved its state, so that its successor knows of it. The write fails after `saveTimeout`,
+/// because a revocation may be next, and that never waits for a disk.
+fn needsSave(entry: TicketEntry): bool = entry == Granted
+const saveTimeout: duration = 500ms
+
 /// `validFor` is used only for a revocation, where it describes the lease of another site.
 type WriteRequest = { entry: TicketEntry, owner: Node?, term: int, validFor: duration, awaited: bool }
 

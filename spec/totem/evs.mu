@@ -74,6 +74,8 @@ machine Evs {
     safe: bool = false
     /// A ring is renewed when its token's `seq` or `hop` reaches this value. Both have 32 bits on the wire, and this is below 2^31.
     renewAt: int = 2_000_000_000
+    /// The least count of ring sequence numbers that are reserved ahead (see `totem/evs/reservation`). Daemons set this.
+    reserve: int = 0
   }
 
   require self in config.peers else "this node is not in the nodelist"
@@ -82,7 +84,8 @@ machine Evs {
   phases Gather, Commit, Recovery, Operational
 
   durable {
-    /// The sequence number of the last ring that this node committed to. It keeps a restarted node from creating a ring id twice.
+    /// The sequence number of the last ring that this node committed to, or has reserved. It keeps a restarted node from creating a
+    /// ring id twice.
     stored: int = 0
   }
 
@@ -181,6 +184,7 @@ machine Evs {
   on start {
     ring := Ring(rep: self, seq: stored + 1)
     highestRingSeq := stored + 1
+    reserveAtStart()
     enterGather(InterfaceUp)
   }
 
@@ -406,8 +410,11 @@ machine Evs {
 
   include totem/evs/recovery
 
+  include totem/evs/reservation
+
   /// A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
   on Leave {
+    releaseReservation()
     send Join(
       proc: proc - { self },
       failed: failed + { self },

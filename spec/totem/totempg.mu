@@ -13,9 +13,10 @@
 ///
 /// Not modelled: Totem's group names, which appear only in the encoding.
 
+use totem/delivery-queue: RingEvent, longestStall
 use totem/evs/messages: Sequenced
-use totem/types: Body, Send, SendTogether, Delivered, TransitionalInstalled, Installed, SyncDone, Multicast, Deliver,
-  Straggling, Transitional, Regular, Payload, Bytes
+use totem/types: Ring, SequencedMessage, Body, Send, SendTogether, Delivered, TransitionalInstalled, Installed,
+  SyncDone, Multicast, Deliver, Straggling, Transitional, Regular, Payload, Bytes
 
 /// Encodes a service's message, preceded by its group names.
 extern fn encoded(payload: Payload): Bytes
@@ -49,6 +50,10 @@ machine Totempg {
     wire: bool = false
     /// The largest packet of the network, in bytes.
     netmtu: int = 1_500
+    /// Whether `totem/delivery-queue` applies, and its limits. Daemons that run resources set this.
+    queues: bool = false
+    stallLimit: duration = longestStall
+    queueBytes: int = 268_435_456
   }
   state {
     /// The number of the last packet that ended in an incomplete message: 1 to 255.
@@ -109,7 +114,19 @@ machine Totempg {
 
   // ---------------------------------------------------------------- up
 
+  include totem/delivery-queue
+
+  /// An estimate of the memory that an event takes.
+  fn bytesOf(event: RingEvent): int = match event {
+    MessageEvent(message) =>
+      500 + (if message.body is Packet(pieces, _, _) then sum(sizeOf(one) for one in pieces) else 0)
+    _ => 500
+  }
+
   on Delivered(of) {
+    if config.queues { enqueue(MessageEvent(of)) } else { passMessage(of) }
+  }
+  routine passMessage(of: SequencedMessage) {
     match of.body {
       Plain(payload) => emit Deliver(payload, from: of.from)
       Packet(pieces, goesOn, continues) where of.from in straggling and not synchronising => {
@@ -149,9 +166,18 @@ machine Totempg {
     if synchronising { openDuringSync[peer] := after } else { open[peer] := after }
   }
 
-  on TransitionalInstalled(ring, members) { emit Transitional(ring, members) }
+  on TransitionalInstalled(ring, members) {
+    if config.queues {
+      enqueue(TransitionalEvent(ring, members))
+    } else {
+      emit Transitional(ring, members)
+    }
+  }
   /// The ring emits this after the last message of the old ring.
-  on Installed(ring: installed, members) {
+  on Installed(ring, members) {
+    if config.queues { enqueue(RegularEvent(ring, members)) } else { passRegular(ring, members) }
+  }
+  routine passRegular(installed: Ring, members: set<Node>) {
     last := None
     synchronising := true
     open := open & members

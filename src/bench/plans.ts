@@ -1,11 +1,12 @@
 import { coldStart, failover } from '../../gen/cluster/planner/workload.ts'
 import type { Cib } from '../../gen/policy/cib.ts'
-import { planFor, whyTooCostly } from '../runtime/resources/plan-cost.ts'
+import { checkPlanCost } from '../runtime/resources/planning/plan-cost.ts'
+import { planFor } from '../runtime/resources/planning/trials.ts'
 import { compiled, costlyCibs, type SizedCib } from './costly-cibs.ts'
 
 const token = 3000
 
-/** Finds the largest accepted CIB of each family, and compares the CPU time of its plans with the token timeout. */
+/** Finds the largest CIB of each family that gets no warning, and compares the CPU time of its plans with the estimate. */
 export async function benchPlans(line: (what: string, value: string) => void): Promise<void> {
   for (const [name, make] of Object.entries(costlyCibs)) {
     const size = await largestAccepted(make)
@@ -13,7 +14,7 @@ export async function benchPlans(line: (what: string, value: string) => void): P
     const start = timed(() => planFor(cib))
     const afterLoss = failover(start.result.transition.work)
     const shares = [start, timed(() => planFor(afterLoss))].map(one => (one.ms / token).toFixed(2))
-    line(`${name}, size ${size}`, `start ${shares[0]}, failover ${shares[1]} of a token timeout of ${token} ms`)
+    line(`${name}, size ${size}`, `start ${shares[0]}, failover ${shares[1]} of the estimate of ${token} ms`)
   }
 }
 
@@ -23,7 +24,8 @@ async function largestAccepted(make: (size: number) => SizedCib): Promise<number
   while (high > Math.max(low + 1, 1.1 * low)) {
     const size = Math.min(high - 1, Math.ceil(Math.sqrt(low * high)))
     const cib = compiled(make(size))
-    if (cib && (await whyTooCostly(cib, token)) === undefined) low = size
+    if (cib && 'warnings' in (await checkPlanCost(cib, { inline: 10 * token, warned: token, refused: token })))
+      low = size
     else high = size
   }
   return low

@@ -13,7 +13,7 @@ import {
   satellitesIn,
 } from '../runtime/satellites/satellites-file.ts'
 import { parentMachine, remoteStack, satelliteStack } from '../spec-loader/stacks.ts'
-import { exitCodeOf, localNodeOf, logger, untilEnded } from './shared/daemon.ts'
+import { exitCodeOf, localNodeOf, logger, untilExit } from './shared/daemon.ts'
 import { protectFromLoad } from './shared/real-time.ts'
 
 interface SatelliteOptions {
@@ -72,7 +72,7 @@ export async function run(options: SatelliteOptions): Promise<number> {
     })
     const reload = () => void live.reload()
     process.on('SIGHUP', reload)
-    return await untilEnded(live, log).finally(() => process.off('SIGHUP', reload))
+    return await untilExit(live, log).finally(() => process.off('SIGHUP', reload))
   } catch (error) {
     return fail((error as Error).message, exitCodeOf(error))
   }

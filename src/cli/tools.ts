@@ -2,6 +2,7 @@ import { existsSync, rmSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { controlPath } from '../runtime/control/control.ts'
 import { systemFolders } from '../runtime/control/state-folder.ts'
+import { runNow } from '../runtime/host/file-work.ts'
 import { realFiles } from '../runtime/host/files.ts'
 import {
   byDpkg,
@@ -14,7 +15,7 @@ import {
 import { pacemakersCib } from '../runtime/pacemaker-tools/queries.ts'
 import { hasStandIn, installStandIn, removeStandIn, standInUnit } from '../runtime/pacemaker-tools/stand-in-unit.ts'
 import { isWrapper } from '../runtime/resources/agents/tool-folder.ts'
-import { checkpointLink, writeCheckpoint } from '../runtime/resources/cib/checkpoints.ts'
+import { checkpointLink, checkpointOf } from '../runtime/resources/cib/checkpoints.ts'
 import { cibIn, nodeAt } from './shared/live.ts'
 import { refuse } from './shared/refuse.ts'
 
@@ -65,7 +66,10 @@ async function prepareShells(state: string): Promise<void> {
     const link = path.join(state, checkpointLink)
     rmSync(link, { force: true })
     symlinkSync(path.dirname(pacemakersCib), link)
-    writeCheckpoint(realFiles, state, () => cibIn(cib.xml))
+    runNow(
+      realFiles,
+      checkpointOf(realFiles, state, () => cibIn(cib.xml)),
+    )
   }
   if (hasCrmsh && !(cib ? installStandIn() : hasStandIn()))
     process.stderr.write(

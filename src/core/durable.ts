@@ -18,3 +18,10 @@ export function durableComparator(stack: Stack): (before: NodeState, after: Node
     return true
   }
 }
+
+/** The names of the machines whose durable fields differ between two states. */
+export function changedMachines({ machines }: Stack, before: NodeState, after: NodeState): string[] {
+  const differs = (i: number, name: string): boolean =>
+    !same(Reflect.get(before[i] ?? {}, name), Reflect.get(after[i] ?? {}, name))
+  return machines.flatMap(({ name, state }, i) => (state.some(one => one.durable && differs(i, one.name)) ? name : []))
+}

@@ -2,6 +2,7 @@
 
 export { produce } from 'immer'
 export { match } from 'ts-pattern'
+export { $delegated } from './delegation.ts'
 export type { ConfigField, Input, Machine, Named, NodeId, Site, StateField } from './machine.ts'
 export { memoised } from './memo.ts'
 export * from './ops.ts'

@@ -30,3 +30,8 @@ export function withinSteps<T>(
     counting = false
   }
 }
+
+/** To be called after `withinSteps` was interrupted from outside. */
+export function stopCounting(): void {
+  counting = false
+}

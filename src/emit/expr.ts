@@ -129,10 +129,21 @@ function emitNot(operand: TExpr, body: Body): Code {
 }
 
 function emitCall(fn: TFn, args: readonly TExpr[], body: Body): Code {
+  const name = `${fn.module}.${fn.name}`
+  if (costly.has(name) && args.length === 1 && body.file.context.needs(fn) === 'nothing')
+    return calling(
+      body.file.use('$delegated'),
+      quoted(name),
+      body.file.fnName(fn),
+      emitExpr(args[0] as TExpr, body).doc,
+    )
   const given = body.file.context.needs(fn) === 'nothing' ? [] : ['x']
   if (given.length > 0) body.passesContext = true
   return calling(body.file.fnName(fn), ...given, ...args.map(arg => emitExpr(arg, body).doc))
 }
+
+/** The functions of the library that a daemon may compute in another thread (`core/delegation.ts`). */
+const costly: ReadonlySet<string> = new Set(['cluster/planner.planTransition', 'cluster/steps.runScheduler'])
 
 /** A record, message or signal; a case with its `kind`. */
 function emitRecord(

@@ -1,4 +1,5 @@
 import path from 'node:path'
+import * as delegation from '../core/delegation.ts'
 import * as memo from '../core/memo.ts'
 import * as ops from '../core/ops.ts'
 import * as partial from '../core/partial.ts'
@@ -11,6 +12,7 @@ export type Exports = Readonly<Record<string, unknown>>
 
 /** The runtime modules that generated JavaScript imports. */
 export const libraries: Readonly<Record<string, Exports>> = {
+  'src/core/delegation': { ...delegation },
   'src/core/memo': { ...memo },
   'src/core/ops': { ...ops },
   'src/core/partial': { ...partial },

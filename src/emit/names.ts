@@ -11,6 +11,7 @@ export const coreModules: ReadonlyMap<string, string> = new Map([
   ...['configure', 'firstState', 'ignoring', 'onlyFor', 'takeStep'].map(name => [name, 'reduce'] as const),
   ...['quickStep'].map(name => [name, 'quick'] as const),
   ['memoised', 'memo'],
+  ['$delegated', 'delegation'],
   ...['Reaction', 'Rules', 'Settings'].map(name => [name, 'reduce'] as const),
   ...['Given', 'Open', 'Reading', 'Work'].map(name => [name, 'work'] as const),
   ...['ConfigField', 'Input', 'Machine', 'Named', 'NodeId', 'Site', 'StateField'].map(

@@ -15,7 +15,7 @@ export interface Position {
 export function* compactHeader(
   { node, index, state }: Position,
   options: HeaderOptions,
-  more: Pick<Header, 'gap' | 'clockStep' | 'sendsBefore'>,
+  more: Pick<Header, 'gap' | 'clockStep'>,
 ): Generator<string> {
   const header = JSON.stringify({ ...headerOf(node, options), version: compactVersion, ...more })
   if (index === 0) return yield header

@@ -111,6 +111,7 @@ const header = object({
   'observed?': oneOf(true),
   'gap?': text,
   'clockStep?': ms,
+  'saves?': oneOf('beforeSends', 'awaited'),
   'sendsBefore?': text,
   'resumes?': object({ index: count, state: fields }),
   'clear?': listOf(text),
@@ -124,7 +125,7 @@ const input = byKind({
   signal: object({ kind: text, signal: anything, 'left?': left }),
   timer: object({ kind: text, machine: text, timer: anything, 'left?': left }),
   configure: object({ kind: text, machine: text, config: every(anything) }),
-  stop: object({ kind: text }),
+  stop: object({ kind: text, 'error?': text, 'fatal?': every(anything) }),
 })
 
 const effect = byKind({
@@ -139,6 +140,9 @@ const seen = listOf(
   byKind({
     pause: object({ kind: text, ms: count }),
     save: object({ kind: text, calls: listOf(oneOf(...fileCalls)), 'state?': digest }),
+    saveBegan: object({ kind: text }),
+    saveFailed: object({ kind: text }),
+    unsaved: object({ kind: text }),
     send: object({ kind: text, message: text, to: listOf(node), 'dropped?': listOf(node) }),
     spawn: object({
       kind: text,

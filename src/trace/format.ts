@@ -45,9 +45,14 @@ export interface Header {
   readonly gap?: string
   /** The milliseconds by which the system clock is ahead of the events' times, because it was set after the process started. */
   readonly clockStep?: number
-  /** Messages may leave in mid-step, before the first signal of this name, if no durable field has changed by then. */
+  /** Present if steps do not wait for their saves. */
+  readonly saves?: SaveOrder
+  /** Up to 0.5.0: messages may leave in mid-step, before the first signal of this name, if no durable field has changed by then. */
   readonly sendsBefore?: string
 }
+
+/** What waits for a save in the background: all later messages, or only what the machines ask for (`spec/totem/saves.mu`). */
+export type SaveOrder = 'beforeSends' | 'awaited'
 
 /** The index of the next event, and by machine the whole state before it. */
 export interface Resumption {
@@ -84,8 +89,14 @@ export type TraceInput =
   | ({ readonly kind: 'timer'; readonly machine: string; readonly timer: Json } & TraceTimed)
   /** Changes fields of a machine's configuration. No machine takes a step. */
   | { readonly kind: 'configure'; readonly machine: string; readonly config: { readonly [field: string]: Json } }
-  /** The last event of an incarnation that shut down cleanly. No machine takes a step. */
-  | { readonly kind: 'stop' }
+  | Stop
+
+/** The last event of an incarnation that shut down cleanly, or that halted with `error` at the input `fatal`. No machine takes a step. */
+export interface Stop {
+  readonly kind: 'stop'
+  readonly error?: string
+  readonly fatal?: TraceInput
+}
 
 /** The remaining time of each timer that the step queried. */
 export interface TraceTimed {

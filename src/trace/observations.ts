@@ -3,7 +3,7 @@ import type { NodeId } from '../core/machine.ts'
 import { withoutKeys } from './keys.ts'
 
 /** What a node's process really did, noted beside the system call. An event lists the observations since the previous step. */
-export type Observation = Pause | Save | Send | Spawn | Exit
+export type Observation = Pause | Save | SaveProgress | Send | Spawn | Exit
 
 /** The event loop did not turn for this long: the process was stopped, starved or busy. */
 export interface Pause {
@@ -20,6 +20,14 @@ export interface Save {
   readonly calls: readonly FileCall[]
   /** The `stateChecksum` of the durable state, if it was written whole. */
   readonly state?: string
+}
+
+/**
+ * A save in the background writes the state in which it began, and ends with a `Save` or with `saveFailed`. Each event has `unsaved` while
+ * the state before it is not on disk.
+ */
+export interface SaveProgress {
+  readonly kind: 'saveBegan' | 'saveFailed' | 'unsaved'
 }
 
 export interface Send {

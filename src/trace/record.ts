@@ -3,7 +3,7 @@ import type { Configure } from './configure.ts'
 import { digester } from './digest.ts'
 import { effectsText } from './effects.ts'
 import { changedFields, encodeConfig, encodeInput, encodeKept, type OutsideInput } from './events.ts'
-import { formatVersion, type Header, type TraceInput } from './format.ts'
+import { formatVersion, type Header, type SaveOrder, type Stop, type TraceInput } from './format.ts'
 import type { Observation } from './observations.ts'
 import { encodeSnapshot } from './snapshot.ts'
 
@@ -12,6 +12,7 @@ export interface HeaderOptions {
   readonly incarnation: number
   readonly model?: string
   readonly observed?: boolean
+  readonly saves?: SaveOrder
 }
 
 export interface RecordOptions extends HeaderOptions {
@@ -28,7 +29,7 @@ interface Recorder {
   readonly start: (time: number, step: NodeStep, kept?: NodeState) => string
   readonly step: (time: number, input: OutsideInput, step: NodeStep, seen?: readonly Observation[]) => string
   readonly configure: (time: number, input: Configure) => string
-  readonly stop: (time: number, seen?: readonly Observation[]) => string
+  readonly stop: (time: number, seen?: readonly Observation[], input?: Stop) => string
 }
 
 /** After a larger change, changes are no longer recorded. With a large CIB, each result of an agent would repeat all of it. */
@@ -70,7 +71,7 @@ export function recorder(node: Node, before: NodeState, options: RecordOptions):
       line(time, { kind: 'start', ...(kept && { kept: encodeKept(node.stack, kept) }) }, step),
     step: (time, input, step, seen) => line(time, encodeInput(node.stack, input), step, seen),
     configure: (time, input) => line(time, input, undefined),
-    stop: (time, seen) => line(time, { kind: 'stop' }, undefined, seen),
+    stop: (time, seen, input = { kind: 'stop' }) => line(time, input, undefined, seen),
   }
 }
 
@@ -90,5 +91,6 @@ export function headerOf(node: Node, options: HeaderOptions): Header {
     config: encodeConfig(node),
     ...(options.model !== undefined && { model: options.model }),
     ...(options.observed && { observed: true }),
+    ...(options.saves && { saves: options.saves }),
   }
 }

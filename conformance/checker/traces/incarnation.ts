@@ -14,7 +14,7 @@ import { reconfigured } from '../../../src/trace/configure.ts'
 import { digester } from '../../../src/trace/digest.ts'
 import { effectsText } from '../../../src/trace/effects.ts'
 import { decodeKept, type EventMismatch, encodeKept, type OutsideInput } from '../../../src/trace/events.ts'
-import { compactVersion, type Event, type Header, type TraceInput } from '../../../src/trace/format.ts'
+import { compactVersion, type Event, type Header, type Stop, type TraceInput } from '../../../src/trace/format.ts'
 import { encodeSnapshot } from '../../../src/trace/snapshot.ts'
 import { type Json, type JsonPath, show } from '../../../src/trace/values.ts'
 import { kindOf, WrittenEvent } from '../../../src/trace/written.ts'
@@ -42,7 +42,7 @@ export interface Incarnation {
 export interface Disk {
   /** The state after the last step, and that before it if a crash may have preceded the write. */
   readonly states: readonly Kept[]
-  /** Whether this other state could stem from steps that the trace has lost, or from a save that a full disk cut short. */
+  /** Whether this other state could stem from steps that the trace has lost, or from a save that had not ended or that a full disk cut short. */
   readonly mayBeLater: (restored: Kept) => boolean
 }
 
@@ -101,6 +101,7 @@ export function beginIncarnation(
   let stopped = false
   let lostTail = false
   let usesReserve = false
+  let isBehind = false
   const compact = header.version === compactVersion
   const sameDurable = durableComparator(node.stack)
   const earlierStates: NodeState[] = []
@@ -198,6 +199,7 @@ export function beginIncarnation(
 
   function withoutStep(event: Event): Replayed | ReplayFailure {
     const { input } = event
+    if (input.kind === 'stop' && input.error !== undefined) return halted(input)
     if (event.effects.length > 0) return { ok: false, path: ['effects'], why: `a ${input.kind} has no effects` }
     if (!compact && event.digest !== digest(state))
       return {
@@ -217,6 +219,7 @@ export function beginIncarnation(
   function advance(event: Event, next: NodeState): void {
     if (!compact && !sameDurable(state, next) && earlierStates.push(state) > rememberedStates) earlierStates.shift()
     for (const one of event.seen ?? []) if (one.kind === 'save') usesReserve = !one.calls.includes('rename')
+    if (kindOf(event) !== 'configure') isBehind = event.seen?.at(-1)?.kind === 'unsaved'
     before = state
     state = next
     index++
@@ -236,6 +239,7 @@ export function beginIncarnation(
       states: (stopped ? [state] : [state, before]).map(one => encodeKept(node.stack, one)),
       mayBeLater: restored =>
         usesReserve ||
+        isBehind ||
         (!stopped &&
           [initialState(node), ...earlierStates].every(one => keptDifference(encodeKept(node.stack, one), restored))),
     }),
@@ -247,6 +251,11 @@ export function beginIncarnation(
       )
     },
   }
+}
+
+function halted({ error = '', fatal }: Stop): ReplayFailure {
+  const [input, why] = [JSON.stringify(fatal ?? null), JSON.stringify(error)].map(text => text.slice(0, 400))
+  return { ok: false, path: ['input'], why: `the node halted with ${why}, at the input ${input}` }
 }
 
 /** A machine without durable fields may come and go between starts, as `Watchdog` does. */

@@ -21,6 +21,8 @@ export const localFolders = ['etc/muster', 'etc/default', 'etc/systemd/system', 
 export class Host {
   readonly id: number
   readonly name: string
+  /** Variables for its daemons, as `NAME=VALUE`. */
+  daemonEnvironment: readonly string[] = []
   readonly #lab: string
   readonly #bridge: Bridge
   #init: number | undefined
@@ -91,7 +93,11 @@ export class Host {
 
   /** Starts a daemon with the pid file /run/NAME.pid and the log /var/log/NAME.log. */
   daemon(name: string, ...words: readonly string[]): Promise<void> {
-    return this.shell(`setsid "$@" </dev/null >>/var/log/${name}.log 2>&1 & echo $! >/run/${name}.pid`, ...words)
+    return this.shell(
+      `setsid env "$@" </dev/null >>/var/log/${name}.log 2>&1 & echo $! >/run/${name}.pid`,
+      ...this.daemonEnvironment,
+      ...words,
+    )
   }
   runs(daemon: string): boolean {
     return this.powered && isRunning(this.file(''), daemon)

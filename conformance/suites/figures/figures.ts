@@ -9,25 +9,41 @@ import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
 import { selected } from '../selection.ts'
 import { Cluster } from '../services/cluster.ts'
+import { costlyPlan, failover, installSlowFsync, slowChanges, throughput } from './grey-rows.ts'
 import { idle, large, type Report, type Row, start } from './rows.ts'
 import { installAgents, workload } from './workload.ts'
 
-const rows: Readonly<Record<string, Row>> = { idle, start, large }
+const rows: Readonly<Record<string, Row>> = {
+  idle,
+  start,
+  large,
+  slow_changes: slowChanges,
+  slow_failover: failover(5),
+  failover: failover(0),
+  costly_plan: costlyPlan,
+  throughput,
+}
+const withoutPacemaker: readonly Row[] = [large, costlyPlan, throughput]
 
 /**
  * Benchmarks Muster and then the installed corosync and Pacemaker on three lab hosts, and needs root. MUSTER_SCENARIOS and MUSTER_STACKS
- * select benchmarks and stacks. Pacemaker runs the row `large` only if MUSTER_STACKS names it.
+ * select benchmarks and stacks. The stack `baseline` is the built checkout that MUSTER_BASELINE names.
  */
 export async function benchBesidePacemaker(line: (what: string, value: string) => void): Promise<void> {
-  const chosen = process.env.MUSTER_STACKS?.split(',')
+  const { MUSTER_STACKS, MUSTER_BASELINE } = process.env
+  const stacks = [withoutTrace(), ...(MUSTER_BASELINE ? [muster('baseline', MUSTER_BASELINE)] : []), pacemaker]
   for (const name of selected(Object.keys(rows))) {
     const row = rows[name] as Row
-    const kinds = chosen ?? (row === large ? ['muster'] : ['muster', 'pacemaker'])
+    const names = MUSTER_STACKS?.split(',') ?? [
+      'muster',
+      'baseline',
+      ...(withoutPacemaker.includes(row) ? [] : ['pacemaker']),
+    ]
     const ours = new Map<string, number>()
-    for (const stack of [withoutTrace(), pacemaker].filter(one => kinds.includes(one.kind)))
+    for (const stack of stacks.filter(one => names.includes(one.name)))
       await measure(stack, row, (figure, value) => {
-        if (stack.kind === 'muster') ours.set(figure, value)
-        const known = stack.kind === 'pacemaker' ? ours.get(figure) : undefined
+        const known = value === 0 ? undefined : ours.get(figure)
+        if (stack.name === 'muster') ours.set(figure, value)
         const ratio = known === undefined ? '' : `; Muster has ${(known / value).toFixed(3)} of that`
         line(`${stack.name}, ${figure}`, `${Number(value.toPrecision(3))}${ratio} (load ${loadavg()[0]?.toFixed(1)})`)
       })
@@ -40,6 +56,7 @@ async function measure(stack: Stack, row: Row, report: Report): Promise<void> {
   const lab = new Lab(folder, 3)
   try {
     installAgents(lab)
+    installSlowFsync(lab)
     const cluster = new Cluster(lab, stack)
     await cluster.up(workload(0, 'Light'))
     await row(cluster, report)

@@ -41,9 +41,7 @@ export async function large(cluster: Cluster, report: Report): Promise<void> {
     const set = () => first.run(`${cluster.stack.tools}/crm_attribute`, ...args)
     await cluster.until('the change is acknowledged', async () => (await set()).ok)
   }
-  // Only the node that times out first logs a lost token, but all nodes log the new ring.
-  const rings = (): number => first.log(`${cluster.stack.daemons[0]}.log`).match(newRing)?.length ?? 0
-  const ringsBefore = rings()
+  const ringsBefore = ringsOf(cluster)
   await started(cluster, report, count, 'Light')
   // The minimum of three runs is reported, since monitors and the CIB copy that is written once a minute add noise.
   const changes: Usage[] = []
@@ -63,10 +61,13 @@ export async function large(cluster: Cluster, report: Report): Promise<void> {
   report(`${count}: a node rejoins, s`, (performance.now() - began) / 1000)
   cluster.expect('all resources are still active', activeCount(lab) === count)
   cluster.expect('no other node was fenced', lab.power.requests.length === 1)
-  report(`${count}: new rings (two are due: the power loss, and the return)`, rings() - ringsBefore)
+  report(`${count}: new rings (two are due: the power loss, and the return)`, ringsOf(cluster) - ringsBefore)
 }
 
-const newRing = /A new membership|formed ring/g
+/** Only the node that times out first logs a lost token, but all nodes log the new ring. */
+export function ringsOf({ first, stack }: Cluster): number {
+  return first.log(`${stack.daemons[0]}.log`).match(/A new membership|formed ring/g)?.length ?? 0
+}
 
 async function started(cluster: Cluster, report: Report, count: number, agent: Agent): Promise<void> {
   const began = performance.now()
@@ -89,12 +90,12 @@ async function recovered(cluster: Cluster, report: Report, count: number): Promi
   await settled(cluster)
 }
 
-function allActive(cluster: Cluster, count: number): Promise<void> {
+export function allActive(cluster: Cluster, count: number): Promise<void> {
   return cluster.until(`${count} resources are active`, () => activeCount(cluster.lab) === count, timeoutSeconds)
 }
 
 /** Waits until the cluster is idle. It polls rarely, since the status of a large cluster costs the daemons CPU time. */
-function settled(cluster: Cluster): Promise<void> {
+export function settled(cluster: Cluster): Promise<void> {
   const powered = cluster.hosts.filter(host => host.powered)
   const isIdle = async (): Promise<boolean> => {
     await sleep(3000)

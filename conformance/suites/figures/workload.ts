@@ -62,3 +62,8 @@ export function fencingToStart({ folder }: Lab): number {
   const fenced = Math.max(...times('fencings'))
   return (Math.min(...times('starts').filter(at => at > fenced)) - fenced) * 1000
 }
+
+/** How often the agent `Timed` has been asked to start. */
+export function startsIn({ folder }: Lab): number {
+  return readFileSync(path.join(folder, 'starts'), 'utf8').trim().split('\n').length
+}

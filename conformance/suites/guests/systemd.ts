@@ -116,8 +116,27 @@ async function watchdog(lab: Guests): Promise<undefined> {
     lab.expect('the log names the watchdog', /g1 is assumed to have been reset/.test(log) && !/has fenced/.test(log))
 }
 
+/** A loop in the planner of g1 hangs its controller, while its ring goes on. */
+async function hungController(lab: Guests): Promise<undefined> {
+  const loop = 'while (process.getBuiltinModule("node:fs").existsSync("/run/hang"));'
+  await lab.on(1, `sed -i '/^export function planTransition(/a ${loop}' /usr/lib/muster-ha/dist/gen/cluster/planner.js`)
+  await configure(lab, cib([cheap], [prefer('cheap')], { 'stonith-watchdog-timeout': -1 }))
+  await lab.write('/etc/default/muster', 'MUSTER_OPTIONS="--watchdog /dev/watchdog1"\n')
+  await lab.each('softdog-uml 15; systemctl start muster')
+  await lab.prints(1, 'cat /run/lab-agent.cheap', /^policy/)
+  await lab.prints(1, journalOf(), /is armed/)
+  await lab.on(1, 'touch /run/hang')
+  await lab.on(2, 'timeout 5 /var/lib/muster/tools/crm_attribute -N g2 -n rack -v 1 || true')
+  await lab.prints(1, 'muster status --json', /"controllerLag": ?\d{5}/)
+  await lab.prints(2, 'muster resources', /cheap.*g[23]/)
+  lab.expect('g1 was reset before its resource moved', /softdog: Initiating panic/.test(lab.read('1/console')))
+  for (const id of [2, 3])
+    lab.expect(`g${id} was not reset`, !/softdog: Initiating panic/.test(lab.read(`${id}/console`)))
+}
+
 export const systemdScenarios: readonly Scenario[] = [
   { name: 'unit', guests: 2, run: unit },
   { name: 'priority_refused', guests: 1, run: refused },
   { name: 'softdog', guests: 3, run: watchdog },
+  { name: 'hung_controller', guests: 3, run: hungController },
 ]

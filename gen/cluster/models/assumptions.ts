@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '79b21cb1c4b94bb2a07fc05da766fe6a47500e1a3dfd2fce21d2c961ab058ffa',
+  hash: '1009b3e52c4492bef8b40c650386eaa988b9f8d0c1adc046e5dbf33a436da38c',
   config: settings.fields,
   phases: [],
   state: rules.state,

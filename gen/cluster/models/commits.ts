@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: '75f733b7099330d2a5ebe2a3d82a9a4dba95d534bddfacc9783ddb3c5e8241b1',
+  hash: '7bf2b07664b4e5f6a92b4b42e7f3933136883498405028e621f8f3ff96fb65c2',
   config: settings.fields,
   phases: [],
   state: rules.state,

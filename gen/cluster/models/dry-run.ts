@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'd5d3a199c81614d06c4eb3aeea9da2e28bc55286417c46a8c86f169bb40ecc32',
+  hash: '988d0bb623e4cef373f082982cbd2e406c76e7f58bc0268339a4c8e4e66129f6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '0bab7267279a984ca6e3e540d526a18085b18ba3716ce98f3989932dae738072',
+  hash: 'bfa791f1cc134e199a6b0e396f924f235da03cfe2bff46e06a512b5134589d6b',
   config: settings.fields,
   phases: [],
   state: rules.state,

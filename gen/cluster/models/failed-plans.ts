@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: '923d2b1f9e6d9c5395f4d2636b9ce22b4782ad50ee69eccabc83ac50980ceab2',
+  hash: '6967928311a8a520aa06b3e3720c78cb445e4188bf3eab7add84d5a91914e787',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '75293ab1de674df481a556ca149d7866c365b79cafe2c78675711ccd93e93bee',
+  hash: '5db42a5b421f68b8e78275070348dee2d51858cb2d8433b05e3a2aff505d7b19',
   config: settings.fields,
   phases: [],
   state: rules.state,

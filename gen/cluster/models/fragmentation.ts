@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '841c0797ea36dc827578b5a9139ee0ab83f13798aa066f8229be2300f4ef7ebb',
+  hash: 'bee2f3c70c7546babe4131a7b2dfb1e92d865d0afe4062b686d9572f18b9203f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '68cb4fdedc77b01d6ae0d856ef12115ca0013ab86b0ecd0337f351ab0b9e142d',
+  hash: '760d9ea0bc0ba94f3adb9b35c01ede40f052d56bc9823d685279498300825c65',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: '874f9a2b904eed835504010a7a5da076dcd19facbf1c31a7a632fe39721bea17',
+  hash: 'eeb7a8b9cbe3e18c47ee6851b64c59fe741d68fbf8341dfde90310b8dd209be1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '2021f1687de459cbea25c3e51b5040cfa390869db26ac69ce4cff4222c40f3b2',
+  hash: '7806ec2d3104bfad97b6d9ea22d3d821528b83e473ee0f2d4912c7c51273ff70',
   config: settings.fields,
   phases: [],
   state: rules.state,

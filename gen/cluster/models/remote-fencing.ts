@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '4a09e9b012bb175cde59cba156616e6500fc1921093faefb440c7e96b60998d5',
+  hash: '87addda2dc29f7e320a91829e984fe431594fed510d2945959cb39aec0a9f30f',
   config: settings.fields,
   phases: [],
   state: rules.state,

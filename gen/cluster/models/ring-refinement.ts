@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '311e34c4a58c279f4648ca587a1fca0b9f2e8ff63b0fe0f4a02f50f8f80d4a60',
+  hash: '2cd66bcfcd2cf94feedc9f7ab27347f8e774e006d3d7ef77ede300c153fe2744',
   config: settings.fields,
   phases: [],
   state: rules.state,

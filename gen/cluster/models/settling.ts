@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'd40aa1ba3c01abea534804c94b3a35dc665120f8201548a098584539531b2c82',
+  hash: '0a6b84edbbc3cc28ab82149c6179d88ae4765b7b66573dc0340bc8f17e4ccc74',
   config: settings.fields,
   phases: [],
   state: rules.state,

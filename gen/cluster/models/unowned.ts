@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'a197a91d2f53adfc71f3edc7e25f912cded5596c4bc3c1e4ac0a49625e50b7e4',
+  hash: 'c9c2a04f78fc1d7246672108f911c3701f0d7db26c81f1dbca1cab278f2601a8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: 'd31117669fdd4c290a49b9f1422562edf889d4780620c81d8966cb941b8218f9',
+  hash: '6115789975374c646b6bc7098d10d45cfa94a4738d7f08edad0ce82ed92d90e7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -10,14 +10,15 @@ import type { Cib, History, NodeEntry, Outcome, Promotion, ResourceEntry } from 
 import { exitNotRunning, exitOk, statusDone, taskMonitor, taskPromote, taskStart } from '../../policy/ocf.ts'
 import { type Resource, type Work_, promoted } from '../../policy/state.ts'
 import type { Block } from '../../policy/values.ts'
+import { longestStall } from '../../totem/delivery-queue.ts'
 
 /**
- * The situations in which a node tries the planner before it accepts a configuration. It holds the token while it plans, so a plan must
- * end well within the token timeout.
+ * The situations in which a node tries the planner before it accepts a configuration. A node whose plan takes too long
+ * halts (see `totem/delivery-queue`), and all members compute the same plans.
  */
 
 const file = 'spec/cluster/planner/workload.mu'
-const { itemAt, replaceAt } = partialOps(file)
+const { int, itemAt, replaceAt } = partialOps(file)
 
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const Instance$ = maker<Instance>('name', 'number')
@@ -32,12 +33,18 @@ const History$ = maker<History>(
   'cleanedUp',
 )
 
-/**
- * The steps that a plan may take for each millisecond of the token timeout. `npm run bench -- plans` measures what they cost.
- */
+/** The steps that a slow machine takes in a millisecond. `npm run bench -- plans` measures what they cost. */
 export const stepsPerMillisecond: number = 2000
 
-/** spec/cluster/planner/workload.mu:15 */
+/**
+ * The heartbeats that renew a watchdog's lease wait behind a plan. A plan that fits into the token timeout is always accepted.
+ * (spec/cluster/planner/workload.mu:17)
+ */
+export function longestPlan(token: number, consensus: number, hasWatchdog: boolean): number {
+  return Math.max(token, hasWatchdog ? Math.min(int(token + consensus, '18:38'), longestStall) : longestStall)
+}
+
+/** spec/cluster/planner/workload.mu:20 */
 export function withoutRestraints(sets: List<Block>): List<Block> {
   const restraints = setOf<string>(
     ['target-role', 'is-managed', 'maintenance', 'standby', 'maintenance-mode', 'stop-all-resources'],
@@ -51,7 +58,7 @@ export function withoutRestraints(sets: List<Block>): List<Block> {
 
 /**
  * All nodes have joined, all tickets are granted, nothing is disabled, and nothing has been probed.
- * (spec/cluster/planner/workload.mu:21)
+ * (spec/cluster/planner/workload.mu:26)
  */
 export function coldStart(cib: Cib): Cib {
   const scores = new List<Promotion>(
@@ -73,16 +80,16 @@ export function coldStart(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/planner/workload.mu:39 */
+/** spec/cluster/planner/workload.mu:44 */
 export function isCloned(cib: Cib, parent: number | null): boolean {
-  if (parent !== null) return itemAt(cib.resources, parent, '40:14').sort === 'Clone' ||
-    itemAt(cib.resources, parent, '40:51').parent !== null
+  if (parent !== null) return itemAt(cib.resources, parent, '45:14').sort === 'Clone' ||
+    itemAt(cib.resources, parent, '45:51').parent !== null
   return false
 }
 
 /**
  * Everything runs where the scheduler has put it in `work`, and the node with the most resources is lost.
- * (spec/cluster/planner/workload.mu:45)
+ * (spec/cluster/planner/workload.mu:50)
  */
 export function failover(work: Work_): Cib {
   let cib: Cib = work.cib
@@ -101,32 +108,32 @@ export function failover(work: Work_): Cib {
         cib.nodes,
         h,
         asOnline(
-          itemAt(cib.nodes, h, '56:7'),
+          itemAt(cib.nodes, h, '61:7'),
           withUnfencedMark(
             alter(emptyHistory, {
               histories: new List<History>(pairs(absent).map(([i, probed]) => get(here, i) ?? probed)),
             }),
           ),
         ),
-        '55:5',
+        '60:5',
       ),
     })
   }
-  const h2 = last(new List<number>(sortBy(indices(cib.nodes).items, h3 => [itemAt(work.hosts, h3, '60:45').load])))
+  const h2 = last(new List<number>(sortBy(indices(cib.nodes).items, h3 => [itemAt(work.hosts, h3, '65:45').load])))
   if (h2 !== null) {
-    cib = alter(cib, { nodes: replaceAt(cib.nodes, h2, asLost(itemAt(cib.nodes, h2, '61:28')), '61:5') })
+    cib = alter(cib, { nodes: replaceAt(cib.nodes, h2, asLost(itemAt(cib.nodes, h2, '66:28')), '66:5') })
   } else {}
   return cib
 }
 
-/** spec/cluster/planner/workload.mu:66 */
+/** spec/cluster/planner/workload.mu:71 */
 export function instanceKey(r: Resource): Instance {
   return Instance$({ name: r.name, number: r.unique ? r.number : null })
 }
 
-/** spec/cluster/planner/workload.mu:68 */
+/** spec/cluster/planner/workload.mu:73 */
 export function historyAfter(cib: Cib, r: Resource, task: string, code: number): History {
-  const entry = itemAt(cib.resources, r.entry, '69:15')
+  const entry = itemAt(cib.resources, r.entry, '74:15')
   const blank = History$({
     name: r.name,
     number: instanceKey(r).number,

@@ -16,7 +16,7 @@ import { type CommitState, CommitStateShape, type Revision, RevisionShape, older
  *
  * Each member multicasts `RevisionStored` for a new revision. When all have, each stores it as *committed*, and only then sends `Applied`.
  * All members of a ring thus know that an acknowledged change is committed. A revision that is newer than every committed one is
- * *abandoned* if a later quorate ring has used another, and a new ring does not choose it.
+ * *abandoned* if a later quorate ring has used another, or may have done so, and a new ring does not choose it.
  *
  * cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
  */
@@ -54,14 +54,14 @@ export const UncommittedShape: RecordShape = {
   fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'revision', shape: RevisionShape }],
 }
 
-const CommitState$ = maker<CommitState>('revision', 'committed', 'usedOn')
+const CommitState$ = maker<CommitState>('revision', 'committed', 'usedOn', 'restored')
 
 /**
  * The state of a revision of which nothing is recorded, and which may therefore have been acknowledged.
  * (spec/cluster/replication/commits.mu:26)
  */
 export function presumedCommitted(revision: Revision): CommitState {
-  return CommitState$({ revision, committed: revision, usedOn: revision.ring.seq })
+  return CommitState$({ revision, committed: revision, usedOn: revision.ring.seq, restored: false })
 }
 
 /**

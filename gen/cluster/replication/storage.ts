@@ -7,7 +7,7 @@ import type { Order } from '../../cluster/messages.ts'
 import { type Ring, RingShape } from '../../totem/types.ts'
 
 /**
- * Changes of the configuration while a member's disk is full.
+ * Changes of the configuration while a member's disk is full. A failing disk counts as a full one without a reserve.
  *
  * A node with a full disk keeps running. It stores its state in a preallocated reserve, which also has space for small edits. Before a
  * large edit, and before any edit while a disk is known to be full, the sender asks all members whether they can store it
@@ -43,7 +43,10 @@ export type SpaceChecked = Rec & {
   readonly enough: boolean
 }
 
-/** Asks the runtime whether the current configuration is on disk. (spec/cluster/replication/storage.mu:27) */
+/**
+ * Asks the runtime whether the current configuration is on disk. The answer waits for a save in progress.
+ * (spec/cluster/replication/storage.mu:27)
+ */
 export type CheckStored = Rec & { readonly kind: 'CheckStored'; readonly request: RequestKey }
 
 /** spec/cluster/replication/storage.mu:28 */

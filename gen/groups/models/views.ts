@@ -176,7 +176,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'groups/models/views',
-  hash: '6ea65e642ab4b7c07f2fc6480e6aff289ce8580d344b0d4096891a0ad4a548a3',
+  hash: 'ad6065fde30097d818717f79d9ccdbae64214b28392e0a18fc11e53974c0d06e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -100,7 +100,7 @@ export const UsefulRetries: Machine<UsefulRetriesConfig, UsefulRetriesState> = {
   kind: 'monitor',
   name: 'UsefulRetries',
   module: 'satellite/models/lone-parent',
-  hash: '7f9e427bf71300612003c34b0987f937acc132f14119b6f467f0567505ed263f',
+  hash: 'b2bb1bad2f7357ac3e74842409d574f66e0400df6e76dde97e632e0c86d093ef',
   config: settings.fields,
   phases: [],
   state: rules.state,

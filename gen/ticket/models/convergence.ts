@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '4771eb2b20914dc0b9a6fad574baa8217f91703a1f1ef38ebdf1e07c03fd0575',
+  hash: 'ba3deaeef5316d37b45406559e95b39755b24a5ec49b9cb7c4ef1f1c9bb99421',
   config: settings.fields,
   phases: [],
   state: rules.state,

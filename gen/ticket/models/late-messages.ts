@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '1ee7efd06c2a860d8e0cf4ed08bccd15bfba6a5dbed653818ef28b3ff07e0d40',
+  hash: 'e918fc90520d1ce4f711f035ec4c8de1b2359b0be49a3da5136b9e33959d74af',
   config: settings.fields,
   phases: [],
   state: rules.state,

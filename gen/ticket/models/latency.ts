@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '8835881efc5cf7f129b24103ec39186175db1fa2f12a974a92cbe00a25117137',
+  hash: 'a0e76bea57cb52a82fc2f6aa79d9640a44d9aa3a2998473ced212b4603b6fe4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '324e95fad7bca41d189f9d3aadc9fa61c4947bcf10a0accc9948704a4a20516f',
+  hash: 'd36f5c2d410e212a3e34c9c183381b15cdab4cbea3f1f5f477f5c27980ad7bb7',
   config: settings.fields,
   phases: [],
   state: rules.state,

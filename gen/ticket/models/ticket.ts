@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: 'e2d59ec30f58d722d75007b39b47c2d26a3eb71b4de84925b42eaa952afcc2e1',
+  hash: '586aedd6a527bd06916a4150ad3af80a766f4820c89c1d7fbf55d695d6c09107',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -119,7 +119,7 @@ export const FreeTalker: Machine<FreeTalkerConfig, FreeTalkerState, {
   kind: 'machine',
   name: 'FreeTalker',
   module: 'totem/models/deep',
-  hash: '107b53bfe588dc4565b4bfd25e3d69c610b777e883ff367ac1bbb00599b59a96',
+  hash: '6815cbb9a4c03b406526ffa80face0f572ab606fd31098898629d66732ade4d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

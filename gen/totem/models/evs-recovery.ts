@@ -144,7 +144,7 @@ export const Resender: Machine<ResenderConfig, ResenderState, {
   kind: 'machine',
   name: 'Resender',
   module: 'totem/models/evs-recovery',
-  hash: '415d0eeb0e48278e077fd6650e0193d6092f3e1e056458ea9b4e2db42a65d5f6',
+  hash: '4b327231b6b151dc7a0fea955deaf94ab9a679924d8d18023fce304d9472fc0d',
   config: settings.fields,
   phases: [],
   state: rules.state,

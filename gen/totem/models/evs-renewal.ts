@@ -96,7 +96,7 @@ export const Flooder: Machine<FlooderConfig, FlooderState, { hears: Flood, emits
   kind: 'machine',
   name: 'Flooder',
   module: 'totem/models/evs-renewal',
-  hash: '0c721660d6fb89e39d5432816a34a90f23f40bd0376c99d48d6f35d57bc4b093',
+  hash: '640a9417013b04227d7448471c500a9885591bf8eb509c154e0ba883ff0bf5bc',
   config: settings.fields,
   phases: [],
   state: rules.state,

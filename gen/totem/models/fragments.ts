@@ -160,7 +160,7 @@ export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   kind: 'machine',
   name: 'Correspondent',
   module: 'totem/models/fragments',
-  hash: '5e59fe11aa5ca60006ff2c5d43f7360245b6cfa48e118695854c13f61c799b5a',
+  hash: 'd94a32d2e4ed3e4c95422c0a0d397faf5ef24b9e0659ab817edd1c156126b06a',
   config: settings.fields,
   phases: [],
   state: rules.state,

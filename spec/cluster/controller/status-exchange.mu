@@ -22,8 +22,9 @@ use cluster/messages: SequenceNumber, Replica, MemberStatus, Announce, Synchroni
 
 part of Controller {
   /// In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
-  on Transitional {
+  on Transitional(members: along) {
     suspend()
+    companions := companions & along
     members := {}
   }
 
@@ -35,6 +36,7 @@ part of Controller {
 
   routine suspend() {
     become Waiting
+    reportAwaitsSave := false
     reports := {}
     doubts := {}
     carried := {}
@@ -50,7 +52,7 @@ part of Controller {
   on Synchronized(cluster, changed) {
     doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
     configure(cluster, changed + datedParameters(replica.cluster.cib) + datedParameters(cluster.cib))
-    if satellitesOf(cluster) == {} { sendStatusReport() }
+    if satellitesOf(cluster) == {} { reportWhenSaved() }
   }
 
   on StateSetAside(established) {
@@ -62,7 +64,7 @@ part of Controller {
     mayHaveForgotten := true
   }
 
-  on SatellitesSupported { sendStatusReport() }
+  on SatellitesSupported { reportWhenSaved() }
 
   /// Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
   /// absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.

@@ -36,6 +36,9 @@ part of FenceScheduler {
     newcomers: set<Node> = {}
   }
   timer callTimeout(call: SwitchOn) = 0s
+  /// Runs while a consent would leave enough time to start the call.
+  timer freshConsent(node: Node) = consentLasts div 2
+  ignore freshConsent because "only its being armed matters"
 
   on start {
     when storedCalls != {} else "no call was in flight"
@@ -101,6 +104,7 @@ part of FenceScheduler {
     } else if formed is Some(ring) and ringQuorate != None {
       proposals[node].awaited := joined
       proposed[node] := true
+      if config.renewsConsent { arm freshConsent(node) }
       emit Announce(msg: SwitchOnProposed(ring, call: proposals[node].call))
     }
   }
@@ -154,7 +158,13 @@ part of FenceScheduler {
   }
   routine count(node: Node, from: Node) {
     proposals[node].awaited := proposals[node].awaited - { from }
-    if proposals[node].awaited == {} { decide(node, true) }
+    when proposals[node].awaited == {} else "other members have yet to consent"
+    // The members have saved the call by now, so they answer a second proposal at once.
+    if config.renewsConsent and not armed(freshConsent(node)) {
+      propose(node)
+    } else {
+      decide(node, true)
+    }
   }
 
   /// Whether a call of `on` may undo the calls with which members have begun to fence the node.

@@ -1,6 +1,7 @@
-/// The situations in which a node tries the planner before it accepts a configuration. It holds the token while it plans, so a plan must
-/// end well within the token timeout.
+/// The situations in which a node tries the planner before it accepts a configuration. A node whose plan takes too long
+/// halts (see `totem/delivery-queue`), and all members compute the same plans.
 
+use totem/delivery-queue: longestStall
 use policy/cib: Cib, History, Promotion
 use policy/ocf: exitNotRunning, exitOk, statusDone, taskMonitor, taskPromote, taskStart
 use policy/state: Resource, SchedulerState, promoted
@@ -9,8 +10,12 @@ use cluster/outcomes: Instance, emptyHistory, jobFor, outcome, withUnfencedMark
 use cluster/peers: asLost, asOnline
 use cluster/ticket-loss: dependencies
 
-/// The steps that a plan may take for each millisecond of the token timeout. `npm run bench -- plans` measures what they cost.
+/// The steps that a slow machine takes in a millisecond. `npm run bench -- plans` measures what they cost.
 const stepsPerMillisecond: int = 2_000
+
+/// The heartbeats that renew a watchdog's lease wait behind a plan. A plan that fits into the token timeout is always accepted.
+fn longestPlan(token: duration, consensus: duration, hasWatchdog: bool): duration =
+  max(token, if hasWatchdog then min(token + consensus, longestStall) else longestStall)
 
 fn withoutRestraints(sets: list<NameValueSet>): list<NameValueSet> {
   let restraints = { "target-role", "is-managed", "maintenance", "standby", "maintenance-mode", "stop-all-resources" }

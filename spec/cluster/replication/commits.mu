@@ -6,7 +6,7 @@
 ///
 /// Each member multicasts `RevisionStored` for a new revision. When all have, each stores it as *committed*, and only then sends `Applied`.
 /// All members of a ring thus know that an acknowledged change is committed. A revision that is newer than every committed one is
-/// *abandoned* if a later quorate ring has used another, and a new ring does not choose it.
+/// *abandoned* if a later quorate ring has used another, or may have done so, and a new ring does not choose it.
 ///
 /// cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
 
@@ -45,7 +45,9 @@ part of Replicator {
 
   /// An earlier release may have changed the CIB since the state was stored.
   on CommitStateLoaded(commit) {
-    if loaded != [] and commit.revision == revision() { commitState := Some(commit) }
+    if loaded != [] and commit.revision == revision() {
+      commitState := Some(commit with { restored: config.awaitsSaves })
+    }
   }
   fn ownCommitState(): CommitState = commitState ?? presumedCommitted(revision())
   routine storeCommitState(now: CommitState?) {
@@ -62,6 +64,8 @@ part of Replicator {
     reportedRevision := None
     storedRevisions := {}
     uncommitted := []
+    unsavedRevisions := []
+    unsavedRevocations := []
   }
   /// Earlier releases cannot decode this message, and drop it.
   routine offerCommitState() {
@@ -74,12 +78,15 @@ part of Replicator {
   fn withAbandonedChanges(): set<Node> {
     if not allTrackCommits() { return {} }
     let states = commitOffers - outsiders
-    return {
+    let open = { n: one for n, one in states where forall _, other in states: older(other.committed, one.revision) }
+    let doubtful = {
       n
-      for n, one in states
-      where (forall _, other in states: older(other.committed, one.revision))
-        and exists _, other in upToDate(states): other.usedOn > one.usedOn
+      for n, one in open
+      where exists _, other in upToDate(states): other.restored and older(other.revision, one.revision)
     }
+    return
+      doubtful
+        + { n for n, one in open where exists _, other in upToDate(states) - doubtful: other.usedOn > one.usedOn }
   }
   /// Whether the chosen configuration is this node's own without its abandoned changes, which is no conflict.
   fn onlyUndoesAbandoned(chosen: Configuration): bool =
@@ -97,7 +104,10 @@ part of Replicator {
     } else if holders == [] {
       storeCommitState(Some(presumedCommitted(revision())))
     } else {
-      var merged = holders[0] with { usedOn: max([one.usedOn for one in holders]) }
+      var merged = holders[0] with {
+        usedOn: max([one.usedOn for one in holders]),
+        restored: exists one in holders: one.restored
+      }
       for one in states {
         if older(merged.committed, one.committed) { merged.committed := one.committed }
       }
@@ -105,10 +115,10 @@ part of Replicator {
     }
     recordUse()
   }
-  /// This precedes the node's report of its quorum, so all members have stored it before the ring acts.
+  /// A failover must not wait for this save, which is why `restored` exists.
   routine recordUse() {
     if committing and hasQuorum {
-      storeCommitState(Some(ownCommitState() with { usedOn: synced.seq }))
+      storeCommitState(Some(ownCommitState() with { usedOn: synced.seq, restored: false }))
     }
   }
 
@@ -120,16 +130,22 @@ part of Replicator {
     when awaitsCommit() and reportedRevision != Some(revision()) else "the revision is committed or reported"
     storeCommitState(Some(ownCommitState() with { revision: revision() }))
     reportedRevision := Some(revision())
+    if config.awaitsSaves { awaitRevision() } else { announceStored(revision()) }
+  }
+  routine announceStored(saved: Revision) {
     if replicas == { self } {
-      countStored(self, revision())
+      countStored(self, saved)
     } else {
-      emit Announce(msg: RevisionStored(ring: synced, revision: revision()))
+      emit Announce(msg: RevisionStored(ring: synced, revision: saved))
     }
   }
 
   routine reportWhenCommitted(request: RequestKey, order: ClusterRequest) {
     if changesConfiguration(order) and awaitsCommit() {
       uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))
+      if config.awaitsSaves { reportRevision() }
+    } else if revocationNeedsSave(order) {
+      awaitRevocation(request)
     } else {
       reportApplied(request, changesConfiguration(order))
     }

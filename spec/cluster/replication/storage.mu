@@ -1,4 +1,4 @@
-/// Changes of the configuration while a member's disk is full.
+/// Changes of the configuration while a member's disk is full. A failing disk counts as a full one without a reserve.
 ///
 /// A node with a full disk keeps running. It stores its state in a preallocated reserve, which also has space for small edits. Before a
 /// large edit, and before any edit while a disk is known to be full, the sender asks all members whether they can store it
@@ -23,7 +23,7 @@ signal DiskChanged(full: bool)
 /// Asks the runtime whether it could store a configuration that is larger by `bytes`.
 signal CheckSpace(request: RequestKey, bytes: int)
 signal SpaceChecked(request: RequestKey, enough: bool)
-/// Asks the runtime whether the current configuration is on disk.
+/// Asks the runtime whether the current configuration is on disk. The answer waits for a save in progress.
 signal CheckStored(request: RequestKey)
 signal StoredChecked(request: RequestKey, stored: bool)
 /// Comes before the `RequestAnswered` to a change for which the disk of `node` has no space. `refused`: it will never take effect.
@@ -46,6 +46,7 @@ part of Replicator {
     when full != diskFull else "the value is unchanged"
     diskFull := full
     if replicas != {} { reportDisk() }
+    if config.awaitsSaves and not full and phase == Accepting { reportRevision() }
   }
   routine reportDisk() { emit Announce(msg: DiskReport(ring: synced, full: diskFull)) }
 

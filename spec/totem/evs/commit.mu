@@ -11,6 +11,8 @@ part of Evs {
   /// The representative creates the commit token. As in corosync, the ring sequence number rises by four.
   routine startCommit() {
     let next = Ring(rep: self, seq: highestRingSeq + 4)
+    if not mayCreate(next.seq) { reserve(next.seq) }
+    when mayCreate(next.seq) else "the number is being reserved, and the next join tries again"
     enterCommit(CommitToken(ring: next, hop: 0, moreOld: false, members: toList(candidates()), entries: [], index: 0))
   }
 
@@ -28,7 +30,7 @@ part of Evs {
     let entries = withEntry(c.entries, mine)
     received := entries[c.index].received
     ring := c.ring
-    stored := c.ring.seq
+    if config.reserve == 0 { stored := c.ring.seq } else { reserve(c.ring.seq) }
     highestRingSeq := max(highestRingSeq, c.ring.seq)
     joining := c.members
     sentLast := 0

@@ -57,7 +57,7 @@ fn safeAtAll(a: Evs, b: Evs): bool = installed(a) == installed(b) implies a.safe
 /// A node never returns to an earlier ring sequence number, even after an interrupted membership change. Otherwise it could accept one
 /// commit token twice.
 fn neverGoesBack(n: Evs): bool =
-  n.stored <= n.ring.seq and n.ring.seq <= n.highestRingSeq and installed(n).seq <= n.ring.seq
+  (n.reserved > 0 or n.stored <= n.ring.seq) and n.ring.seq <= n.highestRingSeq and installed(n).seq <= n.ring.seq
 
 /// A visit sends at most `maxMessages` messages, and a rotation at most `window`. Retransmissions count too.
 fn withinVisit(n: Evs): bool = n.sentLast <= n.config.maxMessages

@@ -14,7 +14,7 @@ import { memberMachines, ticketNodes } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../spec-loader/load.ts'
-import { exitCodeOf, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
+import { exitCodeOf, localNodeOf, logger, untilExit } from '../shared/daemon.ts'
 import { loadBooth, resolveBooth } from '../shared/load-booth.ts'
 import { protectFromLoad } from '../shared/real-time.ts'
 import { handlerRunner } from './booth-handler.ts'
@@ -88,7 +88,7 @@ export async function run(options: NodeOptions): Promise<number> {
       ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
     process.on('SIGHUP', () => void member.reload())
-    return await untilEnded(member, log)
+    return await untilExit(member, log)
   } catch (error) {
     fail((error as Error).message)
     return exitCodeOf(error)

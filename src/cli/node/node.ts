@@ -19,7 +19,8 @@ import { type Live, startLive } from '../../runtime/node/live.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
-import { whyTooCostly } from '../../runtime/resources/plan-cost.ts'
+import { planLimitsOf } from '../../runtime/resources/planning/limits.ts'
+import { checkPlanCost } from '../../runtime/resources/planning/plan-cost.ts'
 import type { WatchdogDevice } from '../../runtime/resources/watchdog/device.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
@@ -29,7 +30,7 @@ import { parentConfig } from '../../runtime/satellites/parent-service.ts'
 import type { SatellitesFile } from '../../runtime/satellites/satellites-file.ts'
 import { longestViewGroup } from '../../spec-loader/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../spec-loader/stacks.ts'
-import { exitCodeOf, type Log, logger, untilEnded } from '../shared/daemon.ts'
+import { exitCodeOf, type Log, logger, untilExit } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { protectFromLoad } from '../shared/real-time.ts'
 import { withDefaults } from './installed.ts'
@@ -108,6 +109,11 @@ async function runRingNode(options: NodeOptions): Promise<number> {
   if (typeof cluster === 'number') return cluster
   const made = await configureStack(setup, cluster)
   if ('refused' in made) return fail(`${conf.file}: ${made.refused.join('; ')}`, misuse)
+  if (cluster && !hasRunBefore(setup)) {
+    const cost = await checkPlanCost(cluster.cib, planLimitsOf(made.node))
+    if ('error' in cost) return fail(`${options.cib}: ${cost.error}`, misuse)
+    for (const text of cost.warnings) process.stderr.write(`muster node: ${options.cib}: warning: ${text}\n`)
+  }
   return runConfigured(setup, made.node, cluster !== undefined)
 }
 
@@ -124,20 +130,19 @@ function servicesOf(options: NodeOptions, conf: CorosyncConf): Services | { read
   return { views, satelliteList, watchdog }
 }
 
+/** Such a node continues with its stored CIB, whatever the file of `--cib` contains. */
+function hasRunBefore({ folder, self }: Setup): boolean {
+  return existsSync(path.join(folder, `kept_${self}`))
+}
+
 /** Loads the file of `--cib` and prints its findings. Returns the exit code if the node must not start with it. */
-async function initialCluster(
-  file: string,
-  { conf, self, members, folder, satelliteList }: Setup,
-): Promise<Cluster | number> {
-  // A node that has run before continues with its stored CIB, whatever the file contains.
-  const stored = existsSync(path.join(folder, `kept_${self}`))
+async function initialCluster(file: string, setup: Setup): Promise<Cluster | number> {
+  const { members, satelliteList } = setup
+  const stored = hasRunBefore(setup)
   const isListed = (id: number) => satelliteList?.satellites.has(id) === true
   const cib = await loadCib(file, members, { stored, isListed }, stored ? 'lossy' : 'exact')
   process.stderr.write(cib.findings)
-  if (!cib.cluster) return misuse
-  const cluster = withEncryptedSource(cib.cluster)
-  const costly = !stored && (await whyTooCostly(cluster.cib, conf.totem.token))
-  return costly ? fail(`${file}: ${costly}`, misuse) : cluster
+  return cib.cluster ? withEncryptedSource(cib.cluster) : misuse
 }
 
 async function configureStack(
@@ -243,7 +248,7 @@ async function serve(live: Live, log: Log): Promise<number> {
   process.on('SIGHUP', reload)
   // A node that a Node.js process forked stops when that parent disconnects.
   if (process.connected) process.on('disconnect', live.stop)
-  const code = await untilEnded(live, log)
+  const code = await untilExit(live, log)
   process.off('disconnect', live.stop)
   if (process.connected) process.disconnect()
   process.off('SIGHUP', reload)

@@ -1,6 +1,7 @@
 import { copyFileSync, existsSync, linkSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { realFiles, replaceFile } from '../../runtime/host/files.ts'
+import { replaceFile } from '../../runtime/host/file-work.ts'
+import { realFiles } from '../../runtime/host/files.ts'
 import { parseRecheck, type Recheck, recheckFolder, verdictFile } from '../../trace/rechecks.ts'
 import { foldersIn } from '../shared/stores.ts'
 

@@ -3,6 +3,7 @@ import { fstatSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
+import { libcFunction } from '../../os/libc.ts'
 import { Untrusted } from '../../os/trust.ts'
 import type { Log, Severity } from '../../runtime/host/log.ts'
 
@@ -74,6 +75,17 @@ export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<num
   process.off('SIGINT', stop)
   if (how === 'stopped') log('stopped', 'stopped')
   return exitCodes[how]
+}
+
+/** Time for the last lines of the log to be written. */
+const exitMs = 500
+
+/** As `untilEnded`. No timer, planning thread or write to a hung disk then keeps the process alive. */
+export async function untilExit(daemon: Daemon, log: Log): Promise<number> {
+  const code = await untilEnded(daemon, log)
+  // `process.exit` waits for the thread pool.
+  setTimeout(() => (libcFunction('void _exit(int)') ?? process.exit)(code), exitMs).unref()
+  return code
 }
 
 /** The exit code of a daemon that could not start. An untrusted key or folder is a configuration error, which no restart repairs. */

@@ -39,6 +39,7 @@ const resultMessages: Readonly<Record<string, string>> = {
   Revoking: 'not revoked yet: the revoke completes when its resources have stopped and a majority knows',
   Released: 'released: its resources have stopped, and the other sites elect an owner',
   Releasing: 'not released yet: the release completes when its resources have stopped',
+  NotSaved: 'not confirmed, because the member cannot save its state',
   NotStored: 'set, but lost if the member moves before the cluster has stored it',
   Overgrant: 'refused: it is already granted',
   Idle: 'not granted to any site',

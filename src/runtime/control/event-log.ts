@@ -93,7 +93,7 @@ export function createEventLogger(
     ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
     ...['CompareParameters', 'CheckSpace', 'CheckStored', 'NoSpace', 'ReadClock', 'ActivationRefused', 'PlansDiffer'],
     ...['ConfirmationDecided', 'TicketHeldBack', 'RolesDropped', 'PlanFailed'],
-    ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved'],
+    ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved', 'AwaitSave', 'DeliveriesStalled'],
     // The cfg service logs these, or they are for its clients.
     ...['CfgAnswered', 'ShutdownProposed', 'ReloadOrdered', 'KeyChangeOrdered', 'KillOrdered', 'ShutdownOrdered'],
     ...['ShutdownAnnounced', 'ShutdownVetoed'],

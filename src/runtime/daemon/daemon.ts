@@ -1,25 +1,24 @@
-import { random } from '../../core/random.ts'
-import type { Node, NodeStep } from '../../core/stack.ts'
+import { Breach } from '../../core/machine.ts'
+import type { Node } from '../../core/stack.ts'
 import type { Json } from '../../trace/values.ts'
 import { type Control, controlPath } from '../control/control.ts'
-import { signalDispatcher } from '../groups/listeners.ts'
-import { every } from '../host/clock.ts'
-import { createHost, type Host } from '../host/host.ts'
+import { hungDiskMs, savedOn } from '../host/background-saves.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
+import { type Host, PortError } from '../host/host.ts'
 import type { Log } from '../host/log.ts'
-import { type Ports, witnessed } from '../host/ports.ts'
-import { type DiskSpace, openStore, type Store, type StoreOptions } from '../host/store.ts'
 import type { Request } from '../protocol/request.ts'
-import { type RecorderOptions, type RecorderPorts, recorders } from './recorders.ts'
+import { diskReports } from './disk-reports.ts'
+import { type RecorderOptions, recorders } from './recorders.ts'
+import { tryToReport } from './reporting.ts'
+import { type HostOptions, openHost, type ServedHost } from './served-host.ts'
 import type { Handlers, Service } from './service.ts'
 import { realSystem, type System } from './system.ts'
 
-const diskCheckMs = 2000
-/** The reserve for a full disk, for a host whose state is a few numbers, and for one that has resources. */
-const smallReserveBytes = 16 * 2 ** 10
-export const largeReserveBytes = 128 * 2 ** 10
+/** How long a daemon waits for its services to close. After an orderly stop, they may have files to write to a slow disk. */
+const closingMs: Readonly<Record<Exit, number>> = { stopped: 4 * hungDiskMs, halted: 2000, killed: 2000 }
 
-export type { Log }
-/** 'halted' after a run-time error of a spec, or when the disk failed; 'killed' by a member of the ring. */
+export type { Log, ServedHost }
+/** 'halted' after a run-time error or a stall of the controller; 'killed' by a member of the ring. */
 export type Exit = 'stopped' | 'halted' | 'killed'
 
 export interface DaemonOptions extends RecorderOptions {
@@ -44,23 +43,6 @@ export interface Daemon {
   /** Shuts the services down, closes everything, and resolves `ended`. */
   readonly stop: () => void
   readonly ended: Promise<Exit>
-}
-
-interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<StoreOptions, 'files'> {
-  /** A daemon with several hosts gives each its own name, folder and trace. */
-  readonly name?: string
-  readonly folder?: string
-  readonly trace?: string
-}
-
-export interface ServedHost extends Host, Pick<Ports, 'witness'> {
-  /** The number of earlier process starts. */
-  readonly incarnation: number
-  readonly disk: DiskSpace
-  /** Adds services that take the signals of this host. */
-  readonly serve: (services: readonly Service[]) => void
-  /** Stops the host, and closes its services and traces. Its stored state remains. */
-  readonly remove: () => Promise<unknown>
 }
 
 /** The interface through which hosts and services are added to a starting daemon. */
@@ -90,8 +72,9 @@ export async function startDaemon(
 ): Promise<Daemon> {
   const { folder, log, system = realSystem } = options
   const traces = recorders(options, system)
-  let services: readonly Service[] = [traces]
-  const [hosts, unstarted] = [new Set<Host>(), new Set<Host>()]
+  const disks = diskReports(system.clock, log)
+  let services: readonly Service[] = [traces, disks]
+  const [hosts, unstarted] = [new Set<ServedHost>(), new Set<ServedHost>()]
   let reloaded: Promise<string | undefined> = Promise.resolve(undefined)
   const [ended, hurried] = [deferred<Exit>(), deferred<void>()]
   let phase: 'starting' | 'running' | 'stopping' | 'over' = 'starting'
@@ -99,8 +82,8 @@ export async function startDaemon(
   const leave = (): void => void (phase === 'running' && shutDown())
 
   const daemon: Daemon = {
-    status: () => Object.assign({}, ...services.map(one => one.status?.())),
-    metrics: () => services.map(one => one.metrics?.() ?? '').join(''),
+    status: () => Object.assign({}, ...services.map(one => one.status && tryToReport(log, one.status))),
+    metrics: () => services.map(one => (one.metrics && tryToReport(log, one.metrics)) ?? '').join(''),
     reload: () => (reloaded = reloaded.then(reloadServices, reloadServices)),
     stop: () => (stops++ === 0 ? leave() : hurried.resolve()),
     ended: ended.promise,
@@ -124,7 +107,9 @@ export async function startDaemon(
   function answer(request: Request, client: number): Json | Promise<Json> {
     if (phase === 'starting') return { error: 'the node is starting' }
     const handler = handlers[request.do]
-    return handler ? handler(request as never, client) : { error: unanswered(request) }
+    if (!handler) return { error: unanswered(request) }
+    const answered = tryToReport(log, () => ({ json: handler(request as never, client) }))
+    return answered ? answered.json : { error: 'an error in Muster has ended this request: see the log of the node' }
   }
 
   function serve(more: readonly Service[]): void {
@@ -146,14 +131,19 @@ export async function startDaemon(
       serve(more)
     }
     const { close, ...recorder } = traces.open(given.name, given.trace ?? options.trace)
+    const onHalt = (why: Error): void => {
+      const text = why instanceof Breach || why instanceof PortError ? why.message : why.stack?.replace(/\n +/g, ' ')
+      log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${text}`, 'error')
+      void finish('halted')
+    }
     const made: ServedHost = {
-      ...openHost(node, { ...options, ...given, system }, recorder, serveOwn, why => {
-        log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${why.message}`, 'error')
-        void finish('halted')
-      }),
-      remove: () => {
+      ...openHost(node, given, { ...options, system, recorder, disks, serve: serveOwn, onHalt }),
+      remove: async () => {
+        made.freeze()
+        unstarted.delete(made)
+        await savedOn(made.disk)
         made.stop(true)
-        for (const all of [hosts, unstarted]) all.delete(made)
+        hosts.delete(made)
         services = services.filter(one => !own.includes(one))
         return Promise.all([close(), ...own.map(one => one.close?.())])
       },
@@ -178,8 +168,10 @@ export async function startDaemon(
     if (phase === 'over') return
     phase = 'over'
     hurried.resolve()
+    for (const one of hosts) one.freeze()
+    if (how === 'stopped') await Promise.all([...hosts].map(one => savedOn(one.disk)))
     for (const one of hosts) one.stop(how === 'stopped')
-    await Promise.all(services.map(one => one.close?.()))
+    await awaitWithTimeout(system.clock, closingMs[how], Promise.all(services.map(one => one.close?.())))
     await control.close()
     // The last line of the trace may be the one that cannot be written.
     ended.resolve([...hosts].some(one => one.halted()) ? 'halted' : how)
@@ -214,70 +206,6 @@ export async function startDaemon(
   phase = 'running'
   startHosts()
   return daemon
-}
-
-function openHost(
-  node: Node,
-  options: HostOptions & DaemonOptions & { readonly system: System },
-  recorder: RecorderPorts,
-  serve: Assembly['serve'],
-  onHalt: (why: Error) => void,
-): Omit<ServedHost, 'remove'> {
-  const { send, multicast } = options
-  const { clock, files } = options.system
-  const store = openStore(options.folder, node.stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })
-  const { kept, save, disk } = store
-  serve([diskMonitor(store, options, onHalt)])
-  const observers: ((step: NodeStep) => void)[] = []
-  const ports: Ports = {
-    now: clock.now,
-    after: clock.after,
-    ...recorder,
-    ...witnessed(recorder.witness, { save, send, ...(multicast && { multicast }) }),
-    choose: random(options.seed).between,
-    observe: step => {
-      for (const observe of observers) observe(step)
-    },
-  }
-  const { incarnation, state } = kept
-  return {
-    ...createHost(node, ports, { incarnation, changes: true, onHalt, ...(state && { kept: state }) }),
-    incarnation,
-    disk,
-    witness: recorder.witness,
-    serve: services => {
-      serve(services)
-      observers.push(signalDispatcher(services.flatMap(({ handlerFor }) => (handlerFor ? [{ handlerFor }] : []))))
-      observers.push(...services.flatMap(one => one.observe ?? []))
-    },
-  }
-}
-
-/** Checks the free space periodically, and logs when the disk becomes full and when it has space again. */
-function diskMonitor(
-  { disk, checkDisk }: Store,
-  { folder, log, system }: Pick<DaemonOptions, 'folder' | 'log'> & { readonly system: System },
-  onHalt: (why: Error) => void,
-): Service {
-  const report = (): void =>
-    log(
-      'disk',
-      disk.isFull()
-        ? `the disk of ${folder} is full: this node keeps running, and saves its state in its reserve. Free some space`
-        : `the disk of ${folder} is no longer full`,
-      disk.isFull() ? 'error' : 'info',
-    )
-  disk.watch(report)
-  if (disk.isFull()) report()
-  return {
-    close: every(system.clock, diskCheckMs, () => {
-      try {
-        checkDisk()
-      } catch (error) {
-        onHalt(error as Error)
-      }
-    }),
-  }
 }
 
 function deferred<T>(): { readonly promise: Promise<T>; readonly resolve: (value: T) => void } {

@@ -9,10 +9,10 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
+import { open, rename, rm } from 'node:fs/promises'
 import os from 'node:os'
-import path from 'node:path'
 import { createFile, makeTrustedFolder, openTrusted, readTrustedFile } from '../../os/trust.ts'
-import { witnessFileCall } from './witness.ts'
+import { fileCallWitness, witnessFileCall } from './witness.ts'
 
 /** The file system calls that durable state needs. Each throws if it fails. */
 export interface Files {
@@ -34,16 +34,23 @@ export interface Files {
   /** Survives a power loss only after `syncFolder`. */
   readonly rename: (from: string, to: string) => void
   readonly syncFolder: (folder: string) => void
+  /** Makes one of these calls without blocking the thread. */
+  readonly inBackground?: (change: FileChange) => Promise<void>
 }
+
+/** A call of `Files` that writes to the disk, with its arguments. */
+export type FileChange =
+  | readonly [call: 'write' | 'append' | 'overwrite', file: string, text: string]
+  | readonly [call: 'rename', from: string, to: string]
+  | readonly [call: 'remove' | 'syncFolder', file: string]
 
 export const realFiles: Files = {
   makeFolder: folder => makeTrustedFolder(folder),
   size: file => statSync(file, { throwIfNoEntry: false })?.size,
   read: readTrustedFile,
   write: (file, text) => writeSynced(createFile(file, 0o600), text),
-  append: (file, text) =>
-    writeSynced(openTrusted(file, constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT), text),
-  overwrite: (file, text) => writeSynced(openTrusted(file, constants.O_WRONLY), text, 'overwrite'),
+  append: (file, text) => writeSynced(openTrusted(file, O_WRONLY | O_APPEND | O_CREAT), text),
+  overwrite: (file, text) => writeSynced(openTrusted(file, O_WRONLY), text, 'overwrite'),
   remove: file => rmSync(file, { force: true }),
   freeBytes,
   rename: (from, to) => {
@@ -51,24 +58,30 @@ export const realFiles: Files = {
     witnessFileCall('rename')
   },
   syncFolder: folder => withDescriptor(openSync(folder, 'r'), handle => sync(handle, 'syncFolder')),
+  inBackground: changeInBackground,
 }
 
-/** Replaces a file atomically: a crash at any instant leaves the old file or the new one. */
-export function replaceFile(files: Files, file: string, text: string): void {
+/** The files are in a trusted folder, and were checked when the daemon read them. No link is followed. */
+async function changeInBackground([call, file, other = '']: FileChange): Promise<void> {
+  const note = fileCallWitness()
+  if (call === 'remove') return rm(file, { force: true })
+  if (call === 'rename') return rename(file, other).then(() => note(call))
+  if (call === 'write') await rm(file, { force: true })
+  const handle = await open(file, openFlags[call], 0o600)
   try {
-    files.write(`${file}.new`, text)
-    files.rename(`${file}.new`, file)
-  } catch (error) {
-    // A partial file would take the last free space.
-    if (isNoSpace(error)) files.remove?.(`${file}.new`)
-    throw error
+    if (call !== 'syncFolder') await handle.writeFile(other).then(() => note(call === 'append' ? 'write' : call))
+    await handle.sync().then(() => note(call === 'syncFolder' ? call : 'sync'))
+  } finally {
+    await handle.close()
   }
-  try {
-    files.syncFolder(path.dirname(file))
-  } catch (error) {
-    // Either file may survive a crash now, so this error must not pass for `isNoSpace`.
-    throw new Error((error as Error).message, { cause: error })
-  }
+}
+
+const { O_RDONLY, O_WRONLY, O_CREAT, O_EXCL, O_APPEND, O_NOFOLLOW } = constants
+const openFlags = {
+  write: O_WRONLY | O_CREAT | O_EXCL,
+  append: O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW,
+  overwrite: O_WRONLY | O_NOFOLLOW,
+  syncFolder: O_RDONLY,
 }
 
 /** The first of the numbered names, from 1, that no file has. */
@@ -78,7 +91,7 @@ export function unusedName(files: Files, nameOf: (count: number) => string): str
   return nameOf(count)
 }
 
-/** Whether a call failed for lack of blocks, inodes or quota. After such an error from `replaceFile`, the old file is in place. */
+/** Whether a call failed for lack of blocks, inodes or quota. After such an error from `replacing`, the old file is in place. */
 export function isNoSpace(error: unknown): boolean {
   const { code, errno } = (error ?? {}) as NodeJS.ErrnoException
   // Node 20 has no name for EDQUOT.

@@ -18,6 +18,7 @@ import {
 import { key, type Value } from '../../core/value.ts'
 import { encodeConfigure, reconfigured } from '../../trace/configure.ts'
 import type { OutsideInput } from '../../trace/events.ts'
+import type { SaveOrder } from '../../trace/format.ts'
 import type { Ports } from './ports.ts'
 import { recordingOf } from './recording.ts'
 
@@ -46,15 +47,20 @@ export interface Host {
   /** Changes fields of a machine's configuration from the next step on. Throws if the machine refuses the values. */
   readonly configure: (machine: string, fields: Readonly<Record<string, Value>>) => void
   /**
-   * Names a signal whose handlers may be slow. Messages that a step sends before its first such signal leave at once, so that peers
-   * work in parallel. They still wait if a durable field has changed by then, or if there is a trace file, which records whole steps.
+   * Processes a signal outside any other step, unless `attempt` abandons the step's computation and returns `undefined`. Returns whether
+   * the step was taken.
    */
-  readonly sendBefore: (signal: string) => void
+  readonly trySignal: (signal: Named, attempt: Attempt) => boolean
+  /** Stops taking steps, but leaves the trace open for `stop`. */
+  readonly freeze: () => void
   /** Stops taking steps. With `orderly`, the trace records a clean stop. */
   readonly stop: (orderly: boolean) => void
   /** The error that halted the node, such as a runtime error in the spec or a disk failure. */
   readonly halted: () => Error | undefined
 }
+
+type Attempt = (compute: () => NodeStep) => NodeStep | undefined
+type QueuedInput = OutsideInput & { readonly attempt?: Attempt }
 
 interface HostOptions {
   /** The number of earlier starts of the node. */
@@ -65,6 +71,8 @@ interface HostOptions {
   readonly changes: boolean
   /** The name of the model that the trace should be checked against, for the trace's header. */
   readonly model?: string
+  /** Set by a daemon, whose ports save in the background. It gets every error through `onHalt`, so that it can close its traces. */
+  readonly saves?: SaveOrder
   readonly onHalt: (why: Error) => void
   /** Called instead of a step if `await` defers the message. The caller must deliver it again later. */
   readonly onDeferred?: ((readsTimer: boolean) => void) | undefined
@@ -72,35 +80,29 @@ interface HostOptions {
 
 /**
  * Creates the step loop: take an input, run the node step, record it, save the durable state if it changed, then perform the effects
- * in order. So a crash never loses state on which a sent message depends. The host's only nondeterministic choice is the delay of a
+ * in order. A daemon's saves end later, and `SaveOrder` says what waits for them. The host's only nondeterministic choice is the delay of a
  * timer that is armed with a range.
  */
 export function createHost(node: Node, ports: Ports, options: HostOptions): Host {
   const refusal = whyCheckerOnly(node.stack)
   if (refusal) throw new Error(refusal)
   let state = initialState(node, options.kept)
-  let kept = options.kept
+  // Saves in the background count from the state of the first step.
+  let kept = options.saves ? undefined : options.kept
   let configured = node
-  const trace = recordingOf(
-    { configured: () => configured, state: () => state, sendsBefore: () => before?.signal },
-    ports,
-    options,
-  )
+  const trace = recordingOf({ configured: () => configured, state: () => state }, ports, options)
   let running = false
   let stepping = false
   let halted: Error | undefined
-  const waiting: OutsideInput[] = []
+  const waiting: QueuedInput[] = []
   const timers = new Map<string, RunningTimer>()
   let timerReadings: Remaining[] = []
   let readAt: number | undefined
-  /** Set by `sendBefore`. `nodeStep` calls `look` with the step so far, before it handles a signal of this kind. */
-  let before: { readonly signal: string; readonly look: typeof sendEarly } | undefined
-  /** The number of this step's effects that `sendEarly` has processed, or -1 until it is called. */
-  let earlyEffects = -1
+  let isFrozen = false
   const sameDurable = durableComparator(node.stack)
 
   /** An input that arrives during a step, from a port that calls back synchronously, waits until the step ends. */
-  function enqueue(input: OutsideInput): void {
+  function enqueue(input: QueuedInput): void {
     if (!running) return
     waiting.push(input)
     if (stepping) return
@@ -112,38 +114,30 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     }
   }
 
-  function step(outside: OutsideInput): void {
-    const { input, machine } = outside
+  function step(outside: QueuedInput): void {
+    const { input, machine, attempt } = outside
+    const compute = (): NodeStep => nodeStep(configured, state, input, { machine, left })
     try {
       trace?.beginStep()
-      const result = nodeStep(configured, state, input, { machine, left, before })
+      const result = attempt ? attempt(compute) : compute()
+      if (!result) return
       if (options.onDeferred && whyDeferred(node.stack, result)) {
-        options.onDeferred(timerReadings.splice(0).length > 0)
+        options.onDeferred(timerReadings.length > 0)
         return
       }
       trace?.step(withTimerReadings(outside), result)
-      if (timerReadings.length > 0) timerReadings = []
       state = result.state
       save()
       ports.observe(result)
-      let at = 0
-      for (const { machine: by, effect } of result.effects)
-        if (at++ >= earlyEffects || effect.kind !== 'send') perform(by, effect)
+      for (const { machine: by, effect } of result.effects) perform(by, effect)
     } catch (error) {
       // After a runtime error in the spec or a disk failure, the node must not send anything more.
-      halt(error instanceof Error ? error : new Error(String(error)))
-      if (!(error instanceof Breach) && !(error instanceof PortError)) throw error
+      halt(error instanceof Error ? error : new Error(String(error)), withTimerReadings(outside))
+      if (!(error instanceof Breach) && !(error instanceof PortError) && !options.saves) throw error
     } finally {
       readAt = undefined
-      earlyEffects = -1
+      if (timerReadings.length > 0) timerReadings = []
     }
-  }
-
-  function sendEarly(step: Pick<NodeStep, 'state' | 'effects'>): void {
-    if (earlyEffects >= 0) return
-    earlyEffects = kept && sameDurable(kept, step.state) ? step.effects.length : 0
-    for (const { machine, effect } of step.effects.slice(0, earlyEffects))
-      if (effect.kind === 'send') perform(machine, effect)
   }
 
   /** Adds the step's timer readings to the recorded input, because a replay has no clock. */
@@ -227,10 +221,11 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     for (const name of [...timers.keys()]) disarm(name)
   }
 
-  function halt(why: Error): void {
+  function halt(why: Error, fatal?: OutsideInput): void {
     if (!running) return
     halted = why
     end()
+    if (fatal && !(why instanceof PortError)) trace?.halt(why.message, fatal)
     options.onHalt(why)
   }
 
@@ -275,10 +270,18 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
       if (running && trace) recordOrHalt(() => trace.configure(input))
       configured = result
     },
-    sendBefore: signal => {
-      if (!ports.record) before = { signal, look: sendEarly }
+    trySignal: (signal, attempt) => {
+      let result: NodeStep | undefined
+      enqueue({ input: { kind: 'signal', signal }, attempt: compute => (result = attempt(compute)) })
+      return result !== undefined
+    },
+    freeze: () => {
+      isFrozen ||= running
+      end()
     },
     stop: orderly => {
+      running ||= isFrozen
+      isFrozen = false
       if (running && orderly && trace) recordOrHalt(trace.stop)
       end()
     },

@@ -4,7 +4,8 @@ import { deltaOf, jsonWithDelta } from '../../core/delta.ts'
 import type { NodeState, Stack } from '../../core/stack.ts'
 import { same, type Value } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
-import { type Files, replaceFile } from './files.ts'
+import { type FileWork, replacing } from './file-work.ts'
+import type { Files } from './files.ts'
 
 /*
  * A journal stores a large durable state as lines of JSON: a snapshot, then one delta for each save. The state file holds a
@@ -21,31 +22,31 @@ export interface CommitRecord {
 export interface Journal {
   readonly commitRecord: () => CommitRecord
   /** Appends a delta. Returns `false` if the deltas would outgrow the snapshot, or appending is unsupported: begin a new journal. */
-  readonly add: (state: NodeState) => boolean
+  readonly add: (state: NodeState) => FileWork<boolean>
 }
 
 export const journalFile = (file: string, slot: CommitRecord['slot']): string => `${file}.${slot}`
 
 /** `snapshot` is the JSON of `state`. `slot` must differ from the slot in the commit record on disk. */
-export function beginJournal(
+export function* beginJournal(
   { files, file, stack }: { readonly files: Files; readonly file: string; readonly stack: Stack },
   slot: CommitRecord['slot'],
   { state, snapshot }: { readonly state: NodeState; readonly snapshot: string },
-): Journal {
+): FileWork<Journal> {
   const name = journalFile(file, slot)
   const hash: Hash = createHash('sha256').update(`${snapshot}\n`)
   const snapshotLength = snapshot.length + 1
   let [length, last] = [snapshotLength, state]
   // A power loss must not restore an older commit record that names this slot.
-  files.syncFolder(path.dirname(file))
-  replaceFile(files, name, `${snapshot}\n`)
+  yield ['syncFolder', path.dirname(file)]
+  yield* replacing(name, `${snapshot}\n`)
   return {
     commitRecord: () => ({ slot, length, sha256: hash.copy().digest('hex') }),
-    add: now => {
+    *add(now) {
       if (!files.append) return false
       const line = `${JSON.stringify(differences(stack, last, now))}\n`
       if (length + line.length > 2 * snapshotLength) return false
-      files.append(name, line)
+      yield ['append', name, line]
       hash.update(line)
       length += line.length
       last = now

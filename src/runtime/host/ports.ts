@@ -20,8 +20,10 @@ export interface Ports {
   readonly after: (ms: number, fire: () => void) => () => void
   /** Chooses the duration of a ranged timer. */
   readonly choose: (least: number, most: number) => number
-  /** Writes the durable state to disk before returning, or throws. */
+  /** Writes the durable state to disk before returning, or throws. With `isSettled`, it only begins that. */
   readonly save: (kept: NodeState) => void
+  /** For saves in the background: whether the last state is on disk. */
+  readonly isSettled?: () => boolean
   /** Writes one trace line, given without its newline. If this is undefined, no trace lines are built. */
   readonly record: ((line: string) => void) | undefined
   /** Called between two lines. If the trace file is full, begins a new one with this header. */
@@ -29,7 +31,7 @@ export interface Ports {
   readonly store?: Pick<TraceStore, 'admits' | 'append'> | undefined
   /** With it, traces also have what the process really did. */
   readonly witness?: Witness | undefined
-  /** Reports a step to logs and services, after its state is saved and before its effects are performed. */
+  /** Reports a step to logs and services, after `save` and before its effects are performed. */
   readonly observe: (step: NodeStep) => void
 }
 

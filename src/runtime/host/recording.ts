@@ -2,7 +2,7 @@ import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
 import { compactEvent, compactHeader } from '../../trace/compact.ts'
 import type { Configure } from '../../trace/configure.ts'
 import { encodeInput, encodeKept, type OutsideInput } from '../../trace/events.ts'
-import type { TraceInput } from '../../trace/format.ts'
+import type { Stop, TraceInput } from '../../trace/format.ts'
 import type { Observation } from '../../trace/observations.ts'
 import { type RecordOptions, recorder } from '../../trace/record.ts'
 import type { Ports } from './ports.ts'
@@ -14,19 +14,20 @@ export interface Recording {
   readonly step: (outside: OutsideInput, result: NodeStep) => void
   readonly configure: (input: Configure) => void
   readonly stop: () => void
+  /** Ends the trace with an error, and the input that has caused it. It does not throw. */
+  readonly halt: (error: string, fatal: OutsideInput) => void
 }
 
 /** The host as it is before the event that is being recorded. */
 interface Recorded {
   readonly configured: () => Node
   readonly state: () => NodeState
-  readonly sendsBefore: () => string | undefined
 }
 
 /** Returns `undefined` if the ports record nothing. */
 export function recordingOf(
   host: Recorded,
-  { record, rotate, store, witness, now, traceTime = now }: Ports,
+  { record, rotate, store, witness, isSettled, now, traceTime = now }: Ports,
   given: RecordOptions & { readonly kept?: NodeState },
 ): Recording | undefined {
   if (!record && !store) return undefined
@@ -43,10 +44,22 @@ export function recordingOf(
     if (witness) pending = pending.concat(witness.take())
   }
 
+  function takeSeen(): readonly Observation[] {
+    const seen = pending
+    pending = []
+    return isSettled?.() === false ? [...seen, { kind: 'unsaved' }] : seen
+  }
+
+  function stop(input: Stop): void {
+    beginStep()
+    const seen = takeSeen()
+    toStore(() => input, seen)
+    if (file) record?.(file.stop(time, seen, input))
+  }
+
   function toStore(input: () => TraceInput, seen: readonly Observation[] = []): void {
     const position = { node: host.configured(), index: index++, state: host.state() }
-    const sendsBefore = host.sendsBefore()
-    if (store?.admits(time, more => compactHeader(position, options, { ...more, ...(sendsBefore && { sendsBefore }) })))
+    if (store?.admits(time, more => compactHeader(position, options, more)))
       store.append(compactEvent(position, time, input(), seen))
   }
 
@@ -59,8 +72,7 @@ export function recordingOf(
   return {
     beginStep,
     step: (outside, result) => {
-      const seen = pending
-      pending = []
+      const seen = takeSeen()
       if (outside.input.kind === 'start') return start(result)
       if (file) {
         rotate?.(() => file.resumption(host.configured()))
@@ -74,10 +86,13 @@ export function recordingOf(
       if (file) record?.(file.configure(time, input))
       toStore(() => input)
     },
-    stop: () => {
-      beginStep()
-      if (file) record?.(file.stop(time, pending))
-      toStore(() => ({ kind: 'stop' }), pending)
+    stop: () => stop({ kind: 'stop' }),
+    halt: (error, fatal) => {
+      try {
+        if (index > 0) stop({ kind: 'stop', error, fatal: encodeInput(stack, fatal) })
+      } catch {
+        // The error that halts the node is the one to report.
+      }
     },
   }
 }

@@ -1,7 +1,8 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { Json } from '../../trace/values.ts'
 import { checkedLine, withChecksum } from './checksum.ts'
-import { type Files, isNoSpace, replaceFile } from './files.ts'
+import { type FileWork, replacing } from './file-work.ts'
+import { type Files, isNoSpace } from './files.ts'
 
 /*
  * The reserve holds a node's latest state while the disk is full. It is two preallocated files, which are overwritten in place, so a
@@ -25,10 +26,10 @@ export interface Reserve {
   readonly capacity: () => number
   readonly used: () => number
   /** Creates the files with this size, unless they have it already or the disk is full. The reserve must be empty. */
-  readonly allocate: (bytes: number) => void
+  readonly allocate: (bytes: number) => FileWork
   /** Stores a record durably. Returns `false`, and changes nothing, if it takes more than `limit` bytes. */
-  readonly write: (record: ReserveRecord, limit: number) => boolean
-  readonly clear: () => void
+  readonly write: (record: ReserveRecord, limit: number) => FileWork<boolean>
+  readonly clear: () => FileWork
 }
 
 const empty = withChecksum('')
@@ -42,16 +43,19 @@ export function openReserve(files: Files, file: string, read: (file: string) => 
   const line = lines.find(one => one !== undefined)
   const sizes = texts.map(text => text?.length ?? 0)
   let current = line === undefined ? undefined : withChecksum(line)
-  /** The copies that may differ from `current`. */
+  /** The copies that may differ from `current`. One that may be torn comes first. */
   let stale = names.filter((_, i) => texts[i] !== undefined && (line === undefined || lines[i] !== line))
   const existing = (): readonly string[] => names.filter((_, i) => sizes[i] !== 0 || texts[i] !== undefined)
   const capacity = (): number => (files.overwrite ? Math.min(...sizes) : 0)
 
-  function put(text: string): void {
+  function* put(text: string): FileWork {
     // While one copy is being overwritten, the other must hold the last record.
-    for (const name of stale) files.overwrite?.(name, current ?? empty)
+    for (; stale[0] !== undefined; stale.shift()) yield ['overwrite', stale[0], current ?? empty]
+    for (const name of text === (current ?? empty) ? [] : existing()) {
+      stale.unshift(name)
+      yield ['overwrite', name, text]
+    }
     stale = []
-    if (text !== (current ?? empty)) for (const name of existing()) files.overwrite?.(name, text)
     current = text
   }
 
@@ -59,21 +63,21 @@ export function openReserve(files: Files, file: string, read: (file: string) => 
     found: line ? decoded(line) : line === undefined && stale.length > 0 ? 'damaged' : undefined,
     capacity,
     used: () => (current === undefined || current === empty ? 0 : current.length),
-    allocate: bytes => {
+    *allocate(bytes) {
       try {
         for (const [i, name] of names.entries())
           if (files.overwrite && (sizes[i] ?? 0) < bytes) {
-            replaceFile(files, name, empty.padEnd(bytes))
+            yield* replacing(name, empty.padEnd(bytes))
             sizes[i] = bytes
           }
       } catch (error) {
         if (!isNoSpace(error)) throw error
       }
     },
-    write: (record, limit) => {
+    *write(record, limit) {
       const text = withChecksum(deflateRawSync(JSON.stringify(record)).toString('base64'))
       if (text.length > Math.min(limit, capacity())) return false
-      put(text)
+      yield* put(text)
       return true
     },
     clear: () => put(empty),

@@ -3,7 +3,8 @@ import type { NodeState, Stack } from '../../core/stack.ts'
 import { encodeKept } from '../../trace/events.ts'
 import type { Json } from '../../trace/values.ts'
 import { checkedLine, withChecksum } from './checksum.ts'
-import { type Files, isNoSpace, replaceFile } from './files.ts'
+import { type FileWork, replacing } from './file-work.ts'
+import { type Files, isNoSpace } from './files.ts'
 import { beginJournal, type CommitRecord, type Journal, journalFile, replayJournal } from './journal.ts'
 import { witnessState } from './witness.ts'
 
@@ -17,7 +18,7 @@ export interface StateFile {
 
 export interface StateWriter {
   /** Replaces the state atomically and durably, and returns the file's checksum. After an error of `isNoSpace`, the old state is in place. */
-  readonly write: (state: NodeState | undefined) => string
+  readonly write: (state: NodeState | undefined) => FileWork<string>
   /** The size of the last state that was to be written, or of its journal. */
   readonly bytes: () => number
 }
@@ -60,13 +61,13 @@ export function stateWriter(
   let knownUnjournalled = false
   let bytes = 0
 
-  function commit(content: Pick<Content, 'kept' | 'journal'>): string {
+  function* commit(content: Pick<Content, 'kept' | 'journal'>): FileWork<string> {
     const text = withChecksum(JSON.stringify({ muster: 'kept', version: content.journal ? 2 : 1, ...head, ...content }))
-    replaceFile(files, file, text)
+    yield* replacing(file, text)
     return text.slice(text.indexOf('\n') + 1, -1)
   }
 
-  function writeSnapshot(state: NodeState | undefined): string {
+  function* writeSnapshot(state: NodeState | undefined): FileWork<string> {
     const stored = state ? encodeKept(stack, state) : null
     const snapshot = JSON.stringify(stored)
     bytes = Buffer.byteLength(snapshot)
@@ -76,23 +77,23 @@ export function stateWriter(
     knownUnjournalled = false
     const large = state !== undefined && snapshot.length > journalThreshold
     journal = large
-      ? beginJournal({ files, file, stack }, slotInUse === 'a' ? 'b' : 'a', { state, snapshot })
+      ? yield* beginJournal({ files, file, stack }, slotInUse === 'a' ? 'b' : 'a', { state, snapshot })
       : undefined
-    const checksum = commit(journal ? { journal: journal.commitRecord() } : { kept: stored })
+    const checksum = yield* commit(journal ? { journal: journal.commitRecord() } : { kept: stored })
     witnessState(snapshot)
-    if (slotInUse) emptyJournal(files, journalFile(file, slotInUse))
+    if (slotInUse) yield* emptyJournal(journalFile(file, slotInUse))
     knownUnjournalled = !large
     return checksum
   }
 
   return {
     bytes: () => bytes,
-    write: state => {
+    *write(state) {
       try {
-        if (!state || !journal?.add(state)) return writeSnapshot(state)
+        if (!state || !journal || !(yield* journal.add(state))) return yield* writeSnapshot(state)
         const record = journal.commitRecord()
         bytes = record.length
-        return commit({ journal: record })
+        return yield* commit({ journal: record })
       } catch (error) {
         journal = undefined
         throw error
@@ -102,9 +103,9 @@ export function stateWriter(
 }
 
 /** The new state is committed already, so a full disk is no failure of the save. */
-function emptyJournal(files: Files, file: string): void {
+function* emptyJournal(file: string): FileWork {
   try {
-    files.write(file, '')
+    yield ['write', file, '']
   } catch (error) {
     if (!isNoSpace(error)) throw error
   }

@@ -5,6 +5,7 @@ import type { NodeId } from '../../core/machine.ts'
 import type { NodeState, Stack } from '../../core/stack.ts'
 import { decodeKept, encodeKept } from '../../trace/events.ts'
 import type { Json } from '../../trace/values.ts'
+import { type FileWork, runNow } from './file-work.ts'
 import { type Files, isNoSpace, realFiles, unusedName } from './files.ts'
 import { PortError } from './host.ts'
 import { differences, journalFile } from './journal.ts'
@@ -30,19 +31,19 @@ export interface Store {
    * machine may be left as it was last saved: see `DiskSpace.isComplete`.
    */
   readonly save: (state: NodeState) => void
-  /** Notices a full disk, and leaves the reserve once there is space. It is to be called periodically, and may throw a `PortError`. */
-  readonly checkDisk: () => void
+  /** The work of one such save. After an error it may be tried again. */
+  readonly saving: (state: NodeState) => FileWork
+  /** Notices a full disk. Returns whether a save could now leave the reserve. */
+  readonly checkDisk: () => boolean
   readonly disk: DiskSpace
 }
 
-export interface DiskSpace {
+interface DiskSpace {
   readonly isFull: () => boolean
-  /** Whether the last state is on disk as a whole. */
-  readonly isComplete: () => boolean
-  /** Whether a state that is larger by this size could be saved now. No space is set aside for it. */
+  /** Whether the last save has included this machine, or all. */
+  readonly isComplete: (machine?: string) => boolean
+  /** Whether a state that is larger by this size could be saved now. */
   readonly hasSpaceFor: (bytes: number) => boolean
-  /** The listener is called when `isFull` changes. */
-  readonly watch: (listener: () => void) => void
 }
 
 /** The file is intact, but its state does not match the types of the current spec. */
@@ -88,94 +89,91 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   const lives = kept.incarnation + 1
   const writer = stateWriter(files, file, stack, { node: self, lives })
   const deferrable = stack.machines.findIndex(one => one.name === options.deferrable)
-  const listeners: (() => void)[] = []
-  /** The content of the state file, to which the reserve's record refers. */
+  /** The content of the state file, to which the reserve's record refers. It is unknown after an error. */
   let base: Base | undefined = found && lazyBase(stack, found)
-  /** The last state that was given to `save`, and the one on disk. */
-  let [latest, saved] = [kept.state, kept.state]
-  let full = false
-  let failure: PortError | undefined
-  const hasFreeSpace = (bytes: number): boolean =>
-    (files.freeBytes?.(folder) ?? Number.POSITIVE_INFINITY) >= writer.bytes() + bytes + slackBytes
+  let saved = kept.state
+  let [full, complete, hasFailed] = [false, true, false]
 
-  function setFull(now: boolean): void {
-    if (full === now) return
-    full = now
-    for (const listener of listeners) listener()
+  function hasFreeSpace(bytes: number): boolean {
+    try {
+      return (files.freeBytes?.(folder) ?? Number.POSITIVE_INFINITY) >= writer.bytes() + bytes + slackBytes
+    } catch {
+      // The next save reports what is wrong with the folder.
+      return true
+    }
   }
 
   /** Returns the error if the disk is full. */
-  function writeStateFile(): Error | undefined {
-    const state = latest
+  function* writeStateFile(state: NodeState | undefined): FileWork<Error | undefined> {
     try {
-      base = { checksum: writer.write(state), state: () => state }
+      // This spares encoding a large state for a disk that still fails.
+      if (hasFailed) yield ['write', `${file}.new`, '']
+      base = { checksum: yield* writer.write(state), state: () => state }
     } catch (error) {
       if (isNoSpace(error)) return error as Error
+      base = undefined
+      hasFailed = true
       throw error
     }
+    hasFailed = false
     saved = state
-    reserve.clear()
-    reserve.allocate(options.reserveBytes ?? 0)
+    yield* reserve.clear()
+    yield* reserve.allocate(options.reserveBytes ?? 0)
     return undefined
   }
 
-  function writeReserve(state: NodeState | undefined, share: number): boolean {
+  function* writeReserve(state: NodeState | undefined, share: number): FileWork<boolean> {
     if (!base || reserve.capacity() === 0) return false
     const before = base.state()
     const delta = before && state ? differences(stack, before, state) : { '=': state ? encodeKept(stack, state) : null }
-    if (!reserve.write({ base: base.checksum, lives, delta }, share * reserve.capacity())) return false
+    if (!(yield* reserve.write({ base: base.checksum, lives, delta }, share * reserve.capacity()))) return false
     saved = state
     return true
   }
 
-  function store(): void {
-    // Encoding a large state for a write that must fail would only delay the step.
+  function* saving(state: NodeState | undefined): FileWork {
+    // Encoding a large state for a write that must fail would only waste time.
     const noSpace =
-      reserve.used() > 0 && !hasFreeSpace(0) ? new Error('ENOSPC: no space left on device') : writeStateFile()
-    if (!noSpace) return
-    const old = saved?.[deferrable]
-    const deferred = latest && old && old !== latest[deferrable] ? latest.with(deferrable, old) : undefined
-    const stored = deferred
-      ? writeReserve(latest, deferrableShare) || writeReserve(deferred, 1)
-      : writeReserve(latest, 1)
-    if (!stored) throw noSpace
-    setFull(true)
+      reserve.used() > 0 && !hasFreeSpace(0)
+        ? new Error('ENOSPC: no space left on device')
+        : yield* writeStateFile(state)
+    if (noSpace) {
+      const old = saved?.[deferrable]
+      const deferred = state && old && old !== state[deferrable] ? state.with(deferrable, old) : undefined
+      const whole = yield* writeReserve(state, deferred ? deferrableShare : 1)
+      if (!whole && !(deferred && (yield* writeReserve(deferred, 1)))) throw noSpace
+    }
+    full = noSpace !== undefined || (full && !hasFreeSpace(0))
+    complete = saved === state
   }
 
-  /** After a failure the content of the disk is unknown, so nothing more is written. */
-  function guarded(write: () => void): void {
-    if (failure) throw failure
+  function orHalt(write: () => void): void {
     try {
       write()
     } catch (error) {
-      failure = new PortError(`${file}: the state cannot be saved: ${(error as Error).message}`, { cause: error })
-      throw failure
+      throw new PortError(`${file}: the state cannot be saved: ${(error as Error).message}`, { cause: error })
     }
   }
 
-  function checkDisk(): void {
-    const hasSpace = hasFreeSpace(0)
-    if (hasSpace && full) writeStateFile()
-    setFull(!hasSpace || reserve.used() > 0)
-  }
-
+  const save = (state: NodeState | undefined): void => orHalt(() => runNow(files, saving(state)))
   // An incarnation that was killed may have left a rename unsynced. A record in the reserve must not refer to such a state file.
-  if (found) guarded(() => files.syncFolder(folder))
-  guarded(store)
+  if (found) orHalt(() => files.syncFolder(folder))
+  save(kept.state)
   return {
     file,
     kept,
-    save: state => {
-      latest = state
-      guarded(store)
+    save,
+    saving,
+    checkDisk: () => {
+      const hasSpace = hasFreeSpace(0)
+      full ||= !hasSpace
+      return full && hasSpace
     },
-    checkDisk: () => guarded(checkDisk),
     disk: {
       isFull: () => full,
-      isComplete: () => saved === latest,
+      isComplete: (machine = options.deferrable) => complete || machine !== options.deferrable,
       hasSpaceFor: bytes =>
-        (saved === latest && reserve.used() + bytes <= deferrableShare * reserve.capacity()) || hasFreeSpace(bytes),
-      watch: listener => void listeners.push(listener),
+        (complete && reserve.used() + bytes <= deferrableShare * reserve.capacity()) || hasFreeSpace(bytes),
     },
   }
 }

@@ -1,6 +1,6 @@
 /*
  * Collects what a node really does, for its traces. The code that makes a system call reports it here, whatever the host asked for, so
- * that `muster conform` can compare the two. Saves and sends are synchronous, so a report belongs to the port call in progress.
+ * that `muster conform` can compare the two. A report belongs to the save or send whose code is running.
  */
 import type { Named, NodeId } from '../../core/machine.ts'
 import { type FileCall, type Observation, type Spawn, stateChecksum } from '../../trace/observations.ts'
@@ -10,6 +10,12 @@ let reached: NodeId[] | undefined
 
 export function witnessFileCall(call: FileCall): void {
   saving?.calls.push(call)
+}
+
+/** Returns `witnessFileCall` for a call that ends later. */
+export function fileCallWitness(): (call: FileCall) => void {
+  const save = saving
+  return call => void save?.calls.push(call)
 }
 
 /** This JSON text of the whole durable state has been written. */
@@ -52,6 +58,23 @@ export class Witness {
       save()
     } finally {
       saving = undefined
+    }
+  }
+
+  /** Observes a save that runs beside later steps. Each stretch of its code must run in `during`. */
+  beginSave(): { readonly during: (stretch: () => void) => void; readonly end: (succeeded: boolean) => void } {
+    const save: typeof saving = { kind: 'save', calls: [] }
+    this.#seen.push({ kind: 'saveBegan' })
+    return {
+      during: stretch => {
+        saving = save
+        try {
+          stretch()
+        } finally {
+          saving = undefined
+        }
+      },
+      end: succeeded => void this.#seen.push(succeeded ? save : { kind: 'saveFailed' }),
     }
   }
 

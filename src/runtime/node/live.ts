@@ -1,12 +1,14 @@
 import { responseToDamage } from '../../../gen/cluster/stored-state.ts'
 import type { Status } from '../control/event-log.ts'
-import { type Daemon, type DaemonOptions, largeReserveBytes, type ServedHost, startDaemon } from '../daemon/daemon.ts'
+import { type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import { transportService } from '../daemon/ring-services.ts'
+import { largeReserveBytes } from '../daemon/served-host.ts'
 import { realSystem } from '../daemon/system.ts'
 import type { Request } from '../protocol/request.ts'
 import { salvage } from '../resources/lost-state.ts'
 import { withCurrentCib } from '../resources/migration.ts'
 import { type ParentOptions, parentService } from '../satellites/parent-service.ts'
+import { withBackgroundWork } from './background-work.ts'
 import { nodeDescriber } from './cluster-files.ts'
 import { createPeers, type PeerOptions, type Peers } from './peers.ts'
 import * as service from './services.ts'
@@ -30,6 +32,7 @@ interface LiveOptions
 const services: readonly service.NodeService<LiveOptions>[] = [
   service.identity,
   service.clock,
+  service.saves,
   service.configuration,
   service.cfg,
   service.watchdog,
@@ -49,7 +52,7 @@ export interface Live extends Daemon {
 /** Starts a ring node. Rejects, with everything closed again, when the address, the state folder or the control socket is unavailable. */
 export async function startLive(given: LiveOptions): Promise<Live> {
   const recent = given.metrics && recentEvents(given.log, (given.system ?? realSystem).clock)
-  const options = recent ? { ...given, log: recent.log } : given
+  const options = { ...given, node: withBackgroundWork(given.node), ...(recent && { log: recent.log }) }
   const { node, log, parenthood } = options
   return (await startDaemon(options, unanswered, async daemon => {
     // The sockets are bound before the stored state is opened. Messages that arrive meanwhile are dropped.
@@ -74,6 +77,7 @@ export async function startLive(given: LiveOptions): Promise<Live> {
         : undefined
     host = daemon.host(node, {
       ...sendPorts(transport, parent),
+      saves: 'awaited',
       ...(lost && { onDamage: lost.onDamage }),
       ...(options.members && {
         adapt: withCurrentCib,

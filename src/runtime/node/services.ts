@@ -8,7 +8,9 @@ import { type Configuration, type Reloader, reloader } from '../control/reload.t
 import { createTally } from '../control/tally.ts'
 import { cfgService } from '../daemon/cfg.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
+import { reporting } from '../daemon/reporting.ts'
 import { groupService, leaveService, quorumService, viewService } from '../daemon/ring-services.ts'
+import { saveService } from '../daemon/served-host.ts'
 import type { Service } from '../daemon/service.ts'
 import { shutdownRequests } from '../daemon/shutdown-requests.ts'
 import { createGroups } from '../groups/groups.ts'
@@ -20,6 +22,7 @@ import { withTools } from '../pacemaker-tools/service.ts'
 import type { Member } from '../resources/cluster.ts'
 import { whyNotRenamed } from '../resources/introductions.ts'
 import { resourceMetrics } from '../resources/metrics.ts'
+import { deliveryService } from '../resources/planning/deliveries.ts'
 import { whyNotUnlisted } from '../resources/remote/nodes.ts'
 import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
 import type { WatchdogDevice } from '../resources/watchdog/device.ts'
@@ -90,6 +93,8 @@ export const identity: NodeService = ({ node, daemon, host: { incarnation } }) =
   return [{ status: () => ({ node: node.self, incarnation, uptime: Math.round(clock.now() - began) }) }]
 }
 
+export const saves: NodeService = ({ host }) => [saveService(host)]
+
 export interface ReloadOptions {
   /** The corosync.conf that the node reloads. */
   readonly configuration?: Configuration<Nodes>
@@ -156,7 +161,7 @@ export const metrics: NodeService = ({ node, daemon, transport, peers, votes }) 
       address: peers.addresses().get(node.self) ?? '',
       up: transport.up(),
     })
-  return [{ ...tally, metrics }]
+  return [reporting(daemon.log, { ...tally, metrics })]
 }
 
 export const ringStatus: NodeService = ({ node, daemon, host, peers }) => {
@@ -165,7 +170,7 @@ export const ringStatus: NodeService = ({ node, daemon, host, peers }) => {
       ? [...peers.addresses().keys()].filter(id => !members.includes(id)).map(peers.nameOf)
       : []
   const { handlerFor, status } = createEventLogger(node, one => daemon.log(one.event, one.text, one.severity), awaited)
-  return [{ handlerFor, status: () => status(host.state()) }]
+  return [reporting(daemon.log, { handlerFor, status: () => status(host.state()) })]
 }
 
 export interface ResourceOptions extends ResourceServiceOptions {
@@ -178,11 +183,12 @@ export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers, d
   const controller = resourceService(daemon, host, options, peers.members, withTools)
   return [
     describer ?? {},
-    memberLog(peers.nameOf, daemon.log),
-    decisionLog(daemon.log),
+    reporting(daemon.log, memberLog(peers.nameOf, daemon.log)),
+    reporting(daemon.log, decisionLog(daemon.log)),
     controller,
     peers,
-    resourceMetrics(host),
+    reporting(daemon.log, resourceMetrics(host)),
+    deliveryService(host, daemon, options.planner),
   ]
 }
 

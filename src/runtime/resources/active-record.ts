@@ -1,6 +1,7 @@
 import type { Json } from '../../trace/values.ts'
 import { sha256 } from '../host/checksum.ts'
-import { type Files, isNoSpace, replaceFile } from '../host/files.ts'
+import { type FileWork, replacing, runNow } from '../host/file-work.ts'
+import { type Files, isNoSpace } from '../host/files.ts'
 import { openReserve, type Reserve } from '../host/reserve.ts'
 import { readText } from '../host/state-file.ts'
 
@@ -9,7 +10,7 @@ interface ActiveRecordFile {
   /** Throws if the file is unreadable. */
   readonly load: () => Json
   /** Throws if the list is stored neither in the file nor in its reserve. */
-  readonly save: (list: Json) => void
+  readonly save: (list: Json) => FileWork
 }
 
 /** The reserve holds the list compressed, so one as large as the file leaves room for growth. */
@@ -19,9 +20,9 @@ export function activeRecordFile(files: Files, file: string): ActiveRecordFile {
   let reserve: Reserve | undefined
   let base = ''
 
-  function allocate(bytes: number): void {
+  function* allocate(bytes: number): FileWork {
     try {
-      reserve?.allocate(2 ** Math.ceil(Math.log2(Math.max(minReserveBytes, bytes))))
+      if (reserve) yield* reserve.allocate(2 ** Math.ceil(Math.log2(Math.max(minReserveBytes, bytes))))
     } catch {
       // The next save reports why the folder cannot be written.
     }
@@ -33,22 +34,27 @@ export function activeRecordFile(files: Files, file: string): ActiveRecordFile {
     base = sha256(text)
     const { found } = reserve
     if (typeof found === 'object' && found.base === base) return found.delta
-    reserve.clear()
-    allocate(text.length)
+    runNow(files, reserve.clear())
+    runNow(files, allocate(text.length))
     return JSON.parse(text)
   }
 
-  function save(list: Json): void {
+  function* save(list: Json): FileWork {
     const text = JSON.stringify(list)
     try {
-      replaceFile(files, file, text)
+      yield* replacing(file, text)
     } catch (error) {
-      if (isNoSpace(error) && reserve?.write({ base, lives: 0, delta: list }, Number.POSITIVE_INFINITY)) return
+      if (
+        isNoSpace(error) &&
+        reserve &&
+        (yield* reserve.write({ base, lives: 0, delta: list }, Number.POSITIVE_INFINITY))
+      )
+        return
       throw error
     }
     base = sha256(text)
-    reserve?.clear()
-    allocate(text.length)
+    if (reserve) yield* reserve.clear()
+    yield* allocate(text.length)
   }
 
   return { load, save }

@@ -4,6 +4,7 @@ import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { System } from '../daemon/system.ts'
 import type { Clock } from '../host/clock.ts'
+import type { FileWriter } from '../host/file-work.ts'
 import type { Log } from '../host/log.ts'
 import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
@@ -16,6 +17,8 @@ export interface ResourceContext {
   readonly system: System & AgentSystem
   readonly executor: Executor
   readonly sendSignal: (signal: Named) => void
+  /** For the files beside the durable state. */
+  readonly writer: FileWriter
   readonly log: Log
 }
 

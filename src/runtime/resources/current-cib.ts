@@ -2,9 +2,10 @@ import path from 'node:path'
 import type { Announced } from '../../../gen/cluster/messages.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { decrypted } from '../../trace/encrypted.ts'
+import { tryToReport } from '../daemon/reporting.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { replaceFile } from '../host/files.ts'
-import { writeCheckpoint } from './cib/checkpoints.ts'
+import { type FileWork, replacing } from '../host/file-work.ts'
+import { checkpointOf } from './cib/checkpoints.ts'
 import type { ResourceContext } from './context.ts'
 import { limitationNotes } from './unsupported.ts'
 
@@ -23,7 +24,7 @@ const withoutPosition = (note: string): string => note.replace(/:\d+:\d+/, '')
  */
 export function currentCib(
   folder: string,
-  { cluster, system, log }: ResourceContext,
+  { cluster, system, log, writer }: ResourceContext,
   exported: () => Element,
 ): Listener {
   const file = path.join(folder, 'current-cib.xml')
@@ -33,9 +34,9 @@ export function currentCib(
   let logged: ReadonlySet<string> = new Set()
 
   function changed(): void {
-    // Let the acknowledgement and the token go out first: the copy needs two fsyncs, and a large CIB is slow to parse.
+    // Let the acknowledgement and the token go out first: a large CIB is slow to parse.
     if (last === undefined) publish()
-    else if (last !== cluster().source) system.clock.after(tokenRoundMs, publish)
+    else if (last !== cluster().source) system.clock.after(tokenRoundMs, () => tryToReport(log, publish))
   }
 
   function publish(): void {
@@ -54,16 +55,21 @@ export function currentCib(
 
   function write(): void {
     if (last === undefined || last === written) return
-    try {
-      replaceFile(system.files, file, decrypted(last))
-      writeCheckpoint(system.files, folder, exported)
-      written = last
-      failing = false
-    } catch (error) {
+    writer.update(file, writing, error => {
       // The next minute tick tries again.
-      if (!failing) log('cib', `cannot update ${file}: ${(error as Error).message}`, 'warning')
+      if (!failing) log('cib', `cannot update ${file}: ${error.message}`, 'warning')
       failing = true
-    }
+    })
+  }
+
+  function* writing(): FileWork {
+    const source = last as string
+    if (source === written) return
+    const checkpoint = checkpointOf(system.files, folder, exported)
+    yield* replacing(file, decrypted(source))
+    yield* checkpoint
+    written = source
+    failing = false
   }
 
   return {

@@ -4,7 +4,7 @@ import { departureOf, withRememberedRoles } from '../../../gen/cluster/departure
 import { setOf } from '../../core/value.ts'
 import { departureFile, printDeparture } from '../daemon/departure-record.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { replaceFile } from '../host/files.ts'
+import { replacing } from '../host/file-work.ts'
 import type { ResourceContext } from './context.ts'
 
 /**
@@ -16,7 +16,7 @@ export function departureRecorder(
   controller: () => ControllerState,
   context: ResourceContext,
 ): Listener {
-  const { system, here, log } = context
+  const { system, here, log, writer } = context
   const file = path.join(folder, departureFile)
   if (system.files.size(file) !== undefined) {
     // A rename needs no free space. The node's first stored state syncs the folder.
@@ -34,11 +34,11 @@ export function departureRecorder(
         `resources of ticket ${JSON.stringify(ticket)} stay active: its member must keep running, or another site starts them too`,
         'warning',
       )
-    try {
-      replaceFile(system.files, file, printDeparture(departure, system.bootId()))
-    } catch (error) {
-      log('leaving', `cannot write ${file}: ${(error as Error).message}`, 'warning')
-    }
+    writer.update(
+      file,
+      () => replacing(file, printDeparture(departure, system.bootId())),
+      error => log('leaving', `cannot write ${file}: ${error.message}`, 'warning'),
+    )
   }
 
   return { handlerFor: kind => (kind === 'Departing' ? record : undefined) }

@@ -18,7 +18,8 @@ import { mayCallSbd } from '../../../gen/cluster/sbd-fencing.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec, type SortedSet } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'
-import type { Listener } from '../groups/listeners.ts'
+import { reporting } from '../daemon/reporting.ts'
+import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { traitsIn } from './agents/fence-traits.ts'
 import { type Fencing, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
@@ -107,25 +108,32 @@ export function fencing(
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
+    SelfFencing: signal => {
+      selfFencing = (signal as SelfFencing).nodes
+    },
+    ConsentAsked: signal => void consentEnds.set((signal as ConsentAsked).node, system.clock.now() + consentLasts),
+    Regular: () => ordered.clear(),
+    Survey: signal => void survey(signal as Survey),
+    Shoot: signal => void shoot(signal as Shoot),
+    CallRevoked: signal => calls.get((signal as CallRevoked).node)?.abort(),
+    FencingFailed: signal => void ordered.delete((signal as FencingFailed).node),
+    Obey: signal => {
+      const { order } = signal as Obey
+      if ((order.kind === 'Fence' || order.kind === 'FenceAtOnce') && order.action !== 'on') ordered.add(order.node)
+    },
+  }
+  const logLines: typeof signalHandlers = {
     FencingWanted: signal => {
       const { name, delay, barred } = (signal as FencingWanted).request
       if (delay > 0) log('fencing', `fencing of ${name} waits ${delay / 1000} s: priority-fencing-delay`)
       if (barred.size > 0) log('fencing', `fence devices that are disabled or banned here: ${barred.items.join(', ')}`)
     },
-    SelfFencing: signal => {
-      selfFencing = (signal as SelfFencing).nodes
-    },
-    ConsentAsked: signal => void consentEnds.set((signal as ConsentAsked).node, system.clock.now() + consentLasts),
     FencingPostponed: signal =>
       log(
         'fencing',
         `fencing of ${nameOf((signal as FencingPostponed).node)} waits for a call that switches it on to end or time out`,
         'warning',
       ),
-    Regular: () => ordered.clear(),
-    Survey: signal => void survey(signal as Survey),
-    Shoot: signal => void shoot(signal as Shoot),
-    CallRevoked: signal => calls.get((signal as CallRevoked).node)?.abort(),
     FencingOver: signal => {
       const { node, action, done, succeeded } = signal as FencingOver
       if (done && succeeded.has(selfReset)) log('fencing', assumedReset(node), 'warning')
@@ -156,7 +164,6 @@ export function fencing(
       const { node, action, fencers, retry } = signal as FencingFailed
       const what = `${action === 'on' ? 'Unfencing' : 'Fencing'} of ${nameOf(node)}`
       const next = retry > 0 ? `. Next attempt in ${retry / 1000} s` : ''
-      ordered.delete(node)
       log('fencing', `${what} failed on ${fencers.items.map(nameOf).join(', ')}${next}`, 'error')
     },
     Obey: signal => {
@@ -164,11 +171,13 @@ export function fencing(
       if (order.kind === 'ConfirmFenced')
         log('fencing', `the operator on ${nameOf(from)} confirms that ${nameOf(order.node)} is off`)
       if (order.kind !== 'Fence' && order.kind !== 'FenceAtOnce') return
-      if (order.action !== 'on') ordered.add(order.node)
       log('fencing', `the operator on ${nameOf(from)} requests fencing (${order.action}) of ${nameOf(order.node)}`)
     },
   }
-  return { handlerFor: kind => signalHandlers[kind] }
+  return combineListeners([
+    { handlerFor: kind => signalHandlers[kind] },
+    reporting<Listener>(log, { handlerFor: kind => logLines[kind] }),
+  ])
 }
 
 const metadataTimeout = 10_000

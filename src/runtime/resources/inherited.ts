@@ -10,6 +10,7 @@ import { activeInstances } from '../../../gen/cluster/gate/roles.ts'
 import { type Instance, type Job, JobShape } from '../../../gen/cluster/outcomes.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decode, encode, type Json } from '../../trace/values.ts'
+import type { FileWork } from '../host/file-work.ts'
 import { activeRecordFile } from './active-record.ts'
 import type { ActionResult, Operation } from './agents/operation.ts'
 import type { ResourceContext } from './context.ts'
@@ -60,7 +61,7 @@ export function inheritance(folder: string, context: ResourceContext): Inheritan
 /** `configuredNow` is a text that changes with the parameters of the resource. */
 export function inheritanceOf(
   folder: string,
-  { sendSignal, log, system }: Pick<ResourceContext, 'sendSignal' | 'log' | 'system'>,
+  { sendSignal, log, system, writer }: Pick<ResourceContext, 'sendSignal' | 'log' | 'system' | 'writer'>,
   configuredNow: (job: Job) => string,
 ): Inheritance {
   const file = path.join(folder, 'active-resources.json')
@@ -72,7 +73,7 @@ export function inheritanceOf(
   const isSinceBoot = (entry?: Entry) => entry !== undefined && (!boot || !entry.boot || entry.boot === boot)
   /** Null until the controller has merged its records with those of a ring. */
   let roles: NodeRoles | undefined | null = null
-  let failing = false
+  let [failing, isOpen] = [false, true]
   let cancel: (() => void) | undefined
 
   function load(): readonly Entry[] {
@@ -98,16 +99,18 @@ export function inheritanceOf(
     if (!cancel) return
     cancel()
     cancel = undefined
-    const all = [...entries.values()].map(one => ({ ...one, probe: encode(JobShape, one.probe) }))
-    try {
-      stored.save(all as unknown as Json)
-      remembered.save(withoutEntry())
-      failing = false
-    } catch (error) {
-      if (!failing) log('resource', `cannot update ${file}: ${(error as Error).message}`, 'warning')
+    writer.update(file, saving, error => {
+      if (!failing) log('resource', `cannot update ${file}: ${error.message}`, 'warning')
       failing = true
-      cancel = system.clock.after(retryMs, save)
-    }
+      if (isOpen) cancel ??= system.clock.after(retryMs, save)
+    })
+  }
+
+  function* saving(): FileWork {
+    const all = [...entries.values()].map(one => ({ ...one, probe: encode(JobShape, one.probe) }))
+    yield* stored.save(all as unknown as Json)
+    while (remembered.differsFrom(withoutEntry())) yield* remembered.save(withoutEntry())
+    failing = false
   }
 
   function note(job: Job, operation: Operation, result?: ActionResult): void {
@@ -161,8 +164,8 @@ export function inheritanceOf(
       if (entries.delete(instanceOf(instance))) saveSoon()
     },
     close: () => {
+      isOpen = false
       save()
-      cancel?.()
     },
     announce: () => {
       const probes = [...entries.values()].map(one => [one.probe, one.configured !== configuredNow(one.probe)] as const)

@@ -5,6 +5,7 @@ import { cancelsMonitors, failed, isAdoptingProbe, type Job } from '../../../gen
 import { parameterChange } from '../../../gen/cluster/reload.ts'
 import type { Named } from '../../core/machine.ts'
 import { key, rec, setOf } from '../../core/value.ts'
+import { tryToReport } from '../daemon/reporting.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { type ActionResult, codes, type Operation, statuses, undegraded } from './agents/operation.ts'
 import { type AgentCalls, createCalls } from './calls.ts'
@@ -86,7 +87,7 @@ export function jobRunner(
   /** An operator has reported that the resource has failed. */
   async function reportFailure({ job }: Run): Promise<void> {
     const result = { status: statuses.done, code: codes.generic, reason: 'reported by an operator' }
-    log('resource', resultText(job, result) ?? '', 'warning')
+    tryToReport(log, () => log('resource', resultText(job, result) ?? '', 'warning'))
     sendSignal(rec({ kind: 'Ended', job, ending: rec({ ...result, at: seconds(system.clock) }) }))
   }
 
@@ -117,10 +118,10 @@ export function jobRunner(
     calls.ended(operation, ended)
     inherited?.note(job, operation, ended)
     const monitor = `${resource} ${interval}`
-    logResult(job, ended)
+    tryToReport(log, () => logResult(job, ended))
     if (interval > 0 && foundActive(status, code) && degraded.has(monitor) !== (undegraded(code) !== code)) {
       if (!degraded.delete(monitor)) degraded.add(monitor)
-      log('resource', degradedText(job, ended), 'warning')
+      tryToReport(log, () => log('resource', degradedText(job, ended), 'warning'))
     }
     const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
     if (failed(job, ending) && status !== statuses.cancelled) calls.failed(operation)

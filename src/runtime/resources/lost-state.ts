@@ -1,6 +1,7 @@
 import path from 'node:path'
 import type { NodeId } from '../../core/machine.ts'
-import { type Files, isNoSpace, replaceFile, unusedName } from '../host/files.ts'
+import { replaceFile } from '../host/file-work.ts'
+import { type Files, isNoSpace, unusedName } from '../host/files.ts'
 import { PortError } from '../host/host.ts'
 import type { Log } from '../host/log.ts'
 

@@ -5,12 +5,15 @@ interface Timeouts {
   readonly consensus: number
 }
 
-export function timeoutsOf({ stack, contexts }: Node): Timeouts | undefined {
+function timeoutsOf({ stack, contexts }: Node): Timeouts | undefined {
   return contexts[stack.machines.findIndex(one => one.name === 'Evs')]?.config as Timeouts | undefined
 }
 
 /** The time that a request may take on a stable ring, in milliseconds. */
 export const stableRingMs = 15_000
+
+/** The time that it may take if members save or plan slowly. */
+export const slowMembersMs = 180_000
 
 /**
  * How long a request waits for the ring, in milliseconds. The loss of a node takes the token timeout to detect and the consensus timeout to

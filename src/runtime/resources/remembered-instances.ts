@@ -1,7 +1,8 @@
 import path from 'node:path'
 import type { Instance } from '../../../gen/cluster/outcomes.ts'
 import { rec } from '../../core/value.ts'
-import { type Files, replaceFile } from '../host/files.ts'
+import { type FileWork, replacing } from '../host/file-work.ts'
+import type { Files } from '../host/files.ts'
 import { readText } from '../host/state-file.ts'
 
 /**
@@ -13,7 +14,7 @@ interface RememberedFile {
   readonly loaded: readonly Instance[]
   readonly differsFrom: (instances: readonly Instance[]) => boolean
   /** Throws if the file cannot be written. */
-  readonly save: (instances: readonly Instance[]) => void
+  readonly save: (instances: readonly Instance[]) => FileWork
 }
 
 export function rememberedFile(
@@ -41,9 +42,9 @@ export function rememberedFile(
   return {
     loaded,
     differsFrom: instances => print(instances) !== stored,
-    save: instances => {
+    *save(instances) {
       const text = print(instances)
-      if (text !== stored) replaceFile(files, file, text)
+      if (text !== stored) yield* replacing(file, text)
       stored = text
     },
   }

@@ -27,7 +27,8 @@ import type { ResourceContext } from './context.ts'
 import { wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
-import { stableRingMs } from './patience.ts'
+import { slowMembersMs, stableRingMs } from './patience.ts'
+import type { CostCheck } from './planning/plan-cost.ts'
 import { resourcesStatus } from './status.ts'
 import { noSpaceText } from './storage.ts'
 import { versionNotes } from './versions.ts'
@@ -46,8 +47,7 @@ export interface RequestsOptions {
   readonly state: () => NodeState
   /** How long a request waits for the ring, in milliseconds. */
   readonly patience: () => number
-  /** It bounds the cost of a new CIB's plans. */
-  readonly tokenTimeout?: () => number | undefined
+  readonly checkCost?: CostCheck
   /** The nodes that corosync.conf currently lists. */
   readonly members: () => readonly Member[]
 }
@@ -61,7 +61,7 @@ const unconfirmed = 'the request was not confirmed by all members, and may still
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
 export function createRequests(
-  { node, state, members, patience, tokenTimeout }: RequestsOptions,
+  { node, state, members, patience, checkCost }: RequestsOptions,
   context: ResourceContext,
 ): Requests {
   const { cluster, sendSignal, system } = context
@@ -74,7 +74,7 @@ export function createRequests(
   const replicator = () => machineState(node, state(), 'Replicator')
   const nodes = (partial = true) => membersFor(members(), controller(), { agreed: replicator()?.names, partial })
   const editor = createEditor(
-    { node, state, patience, tokenTimeout, members: nodes, revise: edit => order('Revise', { edit }), supply },
+    { node, state, patience, checkCost, members: nodes, revise: edit => order('Revise', { edit }), supply },
     context,
   )
 
@@ -86,19 +86,27 @@ export function createRequests(
     const answer = new Promise<boolean | Refused>(resolve => waiting.set(id, resolve))
     sendSignal(rec({ kind: 'Ask', id, order: rec({ kind, ...fields }) }))
     // A ticket's lease runs while its request waits, and the ticket's member repeats the request by itself.
-    const timeoutMs = 'ticket' in fields ? stableRingMs : patience()
-    const done = await awaitWithTimeout(system.clock, timeoutMs, answer)
+    let timeoutMs = 'ticket' in fields ? stableRingMs : patience()
+    let done = await awaitWithTimeout(system.clock, timeoutMs, answer)
+    // On a ring that is still the same, only disks and plans can be slow, and both have a limit.
+    const isSameRing = (): boolean => controller().phase === 'Acting' && controller().ring.seq === ring.seq
+    for (
+      ;
+      done === undefined && !('ticket' in fields) && isSameRing() && timeoutMs < slowMembersMs;
+      timeoutMs += stableRingMs
+    )
+      done = await awaitWithTimeout(system.clock, stableRingMs, answer)
     waiting.delete(id)
     if (typeof done === 'object') return done
     if (done) return { done }
     if (done === undefined) sendSignal(rec({ kind: 'Withdraw', id }))
-    const slow = done === undefined && controller().phase === 'Acting' && controller().ring.seq === ring.seq
+    const slow = done === undefined && isSameRing()
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
     if (controller().quorate) return { error: `${why}; ${unconfirmed}` }
     return { error: `this partition has no quorum${wasQuorate ? `; ${unconfirmed}` : ''}. ${quorumAdvice}` }
   }
 
-  /** Gives a CIB to a ring that has none. The barrier shows that all members have stored it. */
+  /** Gives a CIB to a ring that has none. The barrier shows that all members have adopted it. */
   async function supply(compiled: Cluster): Promise<Result> {
     // The key identifies the cluster, and this node's present one may be that of another.
     const given = rec({ ...compiled, source: withDerivedKey(compiled.source, String(system.clock.wall())) }) as Cluster

@@ -4,12 +4,14 @@ import type { Cluster, Obey } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec, setOf } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
+import { reporting } from '../daemon/reporting.ts'
 import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
+import type { Disk } from '../host/background-saves.ts'
 import { every } from '../host/clock.ts'
+import { fileWriter } from '../host/file-work.ts'
 import type { Log } from '../host/log.ts'
-import type { DiskSpace } from '../host/store.ts'
 import { actionCounts } from './action-counts.ts'
 import { agentRequests } from './agent-requests.ts'
 import type { AgentSystem } from './agents/program.ts'
@@ -71,7 +73,7 @@ export type WithTools = (
 interface ResourcesOptions extends RequestsOptions {
   readonly folder: string
   /** Needed if the machine `Replicator` has `checksStorage`. */
-  readonly disk?: DiskSpace
+  readonly disk?: Disk
   /** Ends the daemon. */
   readonly stop: () => void
   readonly sendSignal: (signal: Named) => void
@@ -100,7 +102,8 @@ export function createResources(options: ResourcesOptions): Resources {
   const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
   const cluster = (): Cluster => controller().replica.cluster
   const here = () => cluster().hosts.get(node.self) ?? -1
-  const context = { cluster, here, executor: guarded(executor, cluster), sendSignal, log, system }
+  const writer = fileWriter(system.files)
+  const context = { writer, cluster, here, executor: guarded(executor, cluster), sendSignal, log, system }
   const record = inheritance(options.folder, context)
   const announce = (): void => {
     const { files, bootId } = context.system
@@ -151,6 +154,26 @@ export function createResources(options: ResourcesOptions): Resources {
       log('ticket', `the lease of ticket ${printable((signal as LeaseExpired).ticket)} has expired`, 'warning'),
   }
 
+  const reports: readonly Listener[] = [
+    currentCib(options.folder, context, requests.editor.current),
+    departureRecorder(options.folder, controller, context),
+    revisionLog(options.folder, context),
+    actions,
+    guards,
+    plans,
+    timeZoneLog(controller, log),
+    versionLog(context),
+    introductionLog(node, state, log),
+    nodelistLog(text => log('nodelist', text)),
+    alerting({
+      self: node.self,
+      clock,
+      cluster,
+      document: () => configurationOf(cluster())?.document,
+      send: alerts.send,
+    }),
+  ]
+
   const handlers = {
     ...answering(verbs, requests.ask),
     ...cibHandlers(requests.editor, options),
@@ -171,27 +194,11 @@ export function createResources(options: ResourcesOptions): Resources {
       attributes,
       running,
       dispatching(context),
-      currentCib(options.folder, context, requests.editor.current),
-      departureRecorder(options.folder, controller, context),
-      revisionLog(options.folder, context),
       sbd,
       fencing(context, sbd.agreed),
       manual,
-      actions,
-      guards,
-      plans,
       confirmations,
-      timeZoneLog(controller, log),
-      versionLog(context),
-      introductionLog(node, state, log),
-      nodelistLog(text => log('nodelist', text)),
-      alerting({
-        self: node.self,
-        clock,
-        cluster,
-        document: () => configurationOf(cluster())?.document,
-        send: alerts.send,
-      }),
+      ...reports.map(one => reporting(log, one)),
     ]),
     requests: options.withTools?.(handlers, requests, options, context) ?? handlers,
     ask: requests.ask,
@@ -210,6 +217,7 @@ export function createResources(options: ResourcesOptions): Resources {
       running.close()
       await Promise.all([executor.close(), alerts.close()])
       inherited.close()
+      await writer.idle()
     },
   }
 }

@@ -6,7 +6,7 @@ import type { Revision } from '../../../gen/cluster/revisions.ts'
 import type { Named } from '../../core/machine.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { replaceFile } from '../host/files.ts'
+import { replacing } from '../host/file-work.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
@@ -22,20 +22,19 @@ export function conflictText(node: string, revision: Revision): string {
 }
 
 /** Logs each change of the CIB, and writes the version that lost a conflict to the state folder. */
-export function revisionLog(folder: string, { cluster, system, log }: ResourceContext): Listener {
+export function revisionLog(folder: string, { cluster, writer, log }: ResourceContext): Listener {
   function keep({ configuration: lost }: Discarded): void {
     const file = path.join(folder, discardedFile(lost.lineage.at(0) as Revision))
     const commands = [...lost.standby].map(
       ([id, on]) => `<!-- set by command: node ${id} ${on ? 'standby' : 'online'} -->\n`,
     )
-    try {
-      replaceFile(system.files, file, decrypted(lost.cluster.source) + commands.join(''))
-    } catch (error) {
-      log(
-        'cib',
-        `cannot write ${file}: ${(error as Error).message}. The state file has that CIB; the next ring tries again`,
-      )
-    }
+    const text = decrypted(lost.cluster.source) + commands.join('')
+    writer.update(
+      file,
+      () => replacing(file, text),
+      error =>
+        log('cib', `cannot write ${file}: ${error.message}. The state file has that CIB; the next ring tries again`),
+    )
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {

@@ -5,7 +5,7 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { mapOf, rec, type SortedSet, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
-import { replaceFile } from '../host/files.ts'
+import { type FileWork, replacing } from '../host/file-work.ts'
 import { readText } from '../host/state-file.ts'
 import type { ResourceContext } from './context.ts'
 
@@ -25,11 +25,15 @@ const knownAttribute = '#sbd-nodes'
 const pollMs = 2000
 
 /** Announces this node's sbd, and stores the announcements of all nodes, for `spec/cluster/sbd-fencing.mu`. */
-export function sbdNodes(folder: string, { system, log }: ResourceContext, { members, setOwn }: Attributes): SbdNodes {
+export function sbdNodes(
+  folder: string,
+  { system, log, writer }: ResourceContext,
+  { members, setOwn }: Attributes,
+): SbdNodes {
   const { sbdRuns, files, clock } = system
   const file = path.join(folder, 'sbd-nodes.json')
   let known = load()
-  let stored = known.items.join()
+  let stored: string | undefined = known.items.join()
   let announcements: (readonly [NodeId, SbdAnnouncement])[] = []
   let leavesResources = false
 
@@ -57,15 +61,17 @@ export function sbdNodes(folder: string, { system, log }: ResourceContext, { mem
     known = sbdNodesAfter(known, mapOf(announcements.map(([id, { runs }]) => [id, runs] as const)))
     if (known.items.join() === stored) return
     clock.soon(announce)
-    try {
-      replaceFile(files, file, JSON.stringify(known.items))
-      stored = known.items.join()
-    } catch (error) {
-      log('fencing', `cannot update ${file}: ${(error as Error).message}`, 'warning')
-      // An older list might name a node that has stopped its sbd.
-      files.remove?.(file)
-      stored = ''
-    }
+    stored = known.items.join()
+    writer.update(file, saving, error => {
+      log('fencing', `cannot update ${file}: ${error.message}`, 'warning')
+      stored = undefined
+    })
+  }
+
+  function* saving(): FileWork {
+    // An older list might name a node that has stopped its sbd, so it must not outlast a slow or failed write.
+    yield ['remove', file]
+    yield* replacing(file, JSON.stringify(known.items))
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {

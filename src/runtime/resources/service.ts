@@ -8,7 +8,10 @@ import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import type { Member } from './cluster.ts'
-import { patienceOf, timeoutsOf } from './patience.ts'
+import { patienceOf } from './patience.ts'
+import { planLimitsOf } from './planning/limits.ts'
+import { checkPlanCost } from './planning/plan-cost.ts'
+import type { Planner } from './planning/planner.ts'
 import { createResources, type WithTools } from './resources.ts'
 
 export interface ResourceServiceOptions {
@@ -17,20 +20,20 @@ export interface ResourceServiceOptions {
   readonly control?: string
   /** Without it, agents are processes of this machine. */
   readonly agents?: AgentSystem
+  /** Without it, plans are computed on this machine's processors. */
+  readonly planner?: Planner
 }
 
 /** The resource manager of a ring node whose state is in `folder`. */
 export function resourceService(
   daemon: Assembly,
-  { node, configured, state, sendSignal, sendBefore, disk, witness }: ServedHost,
-  { folder, control = controlPath(folder), agents = realAgents }: ResourceServiceOptions,
+  { node, configured, state, sendSignal, disk, witness }: ServedHost,
+  { folder, control = controlPath(folder), agents = realAgents, planner }: ResourceServiceOptions,
   members: () => readonly Member[],
   withTools: WithTools,
 ): Service {
   const { log } = daemon
   const system = { ...agents, ...daemon.system }
-  // Otherwise the sender of a message would store and schedule while it holds the token, and all other members only afterwards.
-  sendBefore('Announced')
   try {
     system.writePidFile(path.join(folder, 'pid'))
   } catch (error) {
@@ -57,7 +60,7 @@ export function resourceService(
   return createResources({
     node,
     patience: () => patienceOf(configured()),
-    tokenTimeout: () => timeoutsOf(configured())?.token,
+    checkCost: (cib, current) => checkPlanCost(cib, planLimitsOf(configured()), current, planner),
     state,
     sendSignal,
     executor,

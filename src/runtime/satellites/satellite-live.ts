@@ -11,10 +11,10 @@ import {
   type Daemon,
   type DaemonOptions,
   type Log,
-  largeReserveBytes,
   type ServedHost,
   startDaemon,
 } from '../daemon/daemon.ts'
+import { largeReserveBytes } from '../daemon/served-host.ts'
 import { answering, type Service } from '../daemon/service.ts'
 import { shutdownRequests } from '../daemon/shutdown-requests.ts'
 import { createGroups } from '../groups/groups.ts'
@@ -69,6 +69,7 @@ export async function startSatellite(options: SatelliteOptions): Promise<Satelli
     let server: SatelliteServer | undefined
     host = daemon.host(node, {
       send: (to, message) => server?.send(to, message),
+      saves: 'awaited',
       adapt: withExecutor,
       reserveBytes: largeReserveBytes,
     })

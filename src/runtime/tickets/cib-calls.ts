@@ -1,8 +1,15 @@
-import type { NodeAbsence, WriteCib, WriteOutcome } from '../../../gen/ticket/cib-writer.ts'
+import {
+  type NodeAbsence,
+  needsSave,
+  saveTimeout,
+  type WriteCib,
+  type WriteOutcome,
+} from '../../../gen/ticket/cib-writer.ts'
 import { rec } from '../../core/value.ts'
+import type { ServedHost } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
-import type { Clock } from '../host/clock.ts'
-import type { Host } from '../host/host.ts'
+import { savedOn } from '../host/background-saves.ts'
+import { awaitWithTimeout, type Clock } from '../host/clock.ts'
 import type { Cib, Grant } from './cib.ts'
 import { viewOf } from './view.ts'
 
@@ -24,7 +31,7 @@ export const absenceTexts: Readonly<Record<NodeAbsence, string>> = {
 }
 
 /** Makes the calls that the machine `TicketWriter` asks for, and gives it their outcomes. */
-export function cibCalls(ticket: string, host: Host, { cib, clock, log }: CibCallOptions): Service {
+export function cibCalls(ticket: string, host: ServedHost, { cib, clock, log }: CibCallOptions): Service {
   let call: Promise<void> = Promise.resolve()
   let lease: Pick<Grant, 'until' | 'expires'> = { until: 0, expires: 0 }
   let failure: string | undefined
@@ -53,6 +60,8 @@ export function cibCalls(ticket: string, host: Host, { cib, clock, log }: CibCal
     let outcome: WriteOutcome = rec({ kind: 'WriteFailed' })
     let cause: string | undefined
     try {
+      if (needsSave(entry) && !(await awaitWithTimeout(clock, saveTimeout, savedOn(host.disk))))
+        throw new Error('the grant is not saved yet')
       outcome = await cib().write(ticket, grant)
     } catch (error) {
       cause = (error as Error).message

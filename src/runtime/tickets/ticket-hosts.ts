@@ -55,6 +55,7 @@ export function ticketHosts(
     const host = daemon.host(node, {
       name,
       folder: path.join(options.folder, file),
+      saves: 'beforeSends',
       adapt: stored => {
         isUpgraded = !('RegistryMembers' in stored)
         return upgraded(stored, node)

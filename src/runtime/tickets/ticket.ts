@@ -6,6 +6,8 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
+import { tryToReport } from '../daemon/reporting.ts'
+import { savedOn } from '../host/background-saves.ts'
 import type { Log } from '../host/log.ts'
 import type { Cib } from './cib.ts'
 import { absenceTexts, cibCalls } from './cib-calls.ts'
@@ -67,7 +69,7 @@ export type TicketStatus = {
   readonly members: MembersStatus | null
 }
 
-/** A `Result` or an `Obstacle` of the spec, or `Released`, `Releasing`, or `NotStored` with its `cause`. */
+/** A `Result` or an `Obstacle` of the spec, or `Released`, `Releasing`, or `NotStored` or `NotSaved` with its `cause`. */
 export type Answer = { readonly result: string; readonly owner?: string; readonly cause?: string }
 
 export interface Ticket {
@@ -123,8 +125,13 @@ export function serveTicket(
     host.sendSignal(rec({ kind: 'HandlerEnded', run, passed: failure === undefined }))
   }
 
+  const notSaved = (): Answer => ({ result: 'NotSaved', cause: host.disk.failure() ?? '' })
+
   function answer(given: Answer): void {
-    for (const take of waiting) take(given)
+    const asked = [...waiting]
+    host.disk.whenSaved(isSaved => {
+      for (const take of asked) take(isSaved ? given : notSaved())
+    })
   }
 
   const handlers: Readonly<Record<string, (signal: never) => void>> = {
@@ -152,7 +159,7 @@ export function serveTicket(
       handlerFor: kind => handlers[kind] as ((signal: Named) => void) | undefined,
       observe: step => {
         begin()
-        ticketLog.observe(step)
+        tryToReport(log, () => ticketLog.observe(step))
         // The last revocation has to reach the CIB, which `close` then waits for.
         if (mayExit && !view().writer.pending) exit?.()
       },
@@ -179,7 +186,7 @@ export function serveTicket(
   function sendCommand(signal: Named, final: readonly string[], interim: string, ms: number): Promise<Answer> {
     return new Promise(resolve => {
       const take = (given?: Answer): void => {
-        if (given && !final.includes(given.result)) return
+        if (given && ![...final, 'NotSaved'].includes(given.result)) return
         waiting.delete(take)
         cancel()
         resolve(given ?? { result: interim })
@@ -192,7 +199,7 @@ export function serveTicket(
 
   async function set(signal: Named): Promise<Answer> {
     host.sendSignal(signal)
-    return stored()
+    return (await savedOn(host.disk)) ? stored() : notSaved()
   }
 
   /** A floating member keeps its settings in the cluster, so a change succeeds only once it is there. */

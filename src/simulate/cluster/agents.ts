@@ -5,7 +5,7 @@ import { fenceAgent } from './fence-agent.ts'
 import { type Behaviour, resourceAgent } from './resource-agent.ts'
 import { showsSbd } from './sbd.ts'
 import { whenRunning } from './system.ts'
-import { faultOn, type Process, type RunningAgent, violate, type World } from './world.ts'
+import { type Process, type RunningAgent, violate, type World } from './world.ts'
 
 /** Simulates the agents of one daemon. Every agent is installed, and receives only its arguments, environment and input. */
 export function agentsOf(world: World, process: Process, clock: Clock): AgentSystem {
@@ -40,9 +40,7 @@ function run(
   const { clock } = control.system
   return new Promise(resolve => {
     const cancel = (): void => {
-      // The periodic check of a failing disk ends the daemon outside any step of its host.
-      const hasFailed = process.host?.halted() || faultOn(world, machine, 'fsync-fails')
-      if (isStop && process.alive && process.terminating && !hasFailed)
+      if (isStop && process.alive && process.terminating && !process.host?.halted())
         violate(world, 'cleanShutdown', `${machine.name} exits in the middle of a stop`)
       end({ kind: 'cancelled', stuck: false })
     }

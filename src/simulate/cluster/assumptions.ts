@@ -104,7 +104,9 @@ function canBeCleared(world: World, machine: Machine): boolean {
   const faults = [...world.faults].filter(one => one.on.every(inSite))
   // Under these faults the membership may never settle.
   const unsettled = machines.length > 1 && faults.some(one => one.kind === 'one-way-cut' || one.kind === 'packet-loss')
-  if (unsettled || machines.some(inMaintenance)) return false
+  // `acquire-after` must also cover the time of plans.
+  const lags = faults.some(one => one.kind === 'plan-slow' || one.kind === 'plan-hangs')
+  if (unsettled || lags || machines.some(inMaintenance)) return false
   const quorate = (): Machine[] => machines.filter(one => isRunning(one, 'node') && isQuorate(one))
   const fenceable = !faults.some(isFencingFault) && reachDevices(site, quorate())
   if (!isRunning(machine, 'node')) return fenceable

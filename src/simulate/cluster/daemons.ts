@@ -20,6 +20,7 @@ import { controllerMachines, controllerParentMachines } from '../../spec-loader/
 import { agentsOf } from './agents.ts'
 import { doubt, forgetDefinition } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
+import { plannerOf } from './delays.ts'
 import { withSeededKey } from './foreign-state.ts'
 import { withPlanErrors } from './plan-errors.ts'
 import { fileAt, registryHosts } from './registry-files.ts'
@@ -129,10 +130,18 @@ async function runDaemon(world: World, machine: Machine, unit: Unit, start: Star
   world.log(machine.name, `[${unit} exits${error ? `: ${error.message}` : ''}]`)
   // The operator deletes a member's unusable state, as the error advises. A ring node has to recover unaided.
   if (error instanceof StoreError && unit === 'booth') machine.disk.restore(folders.booth, -1)
-  else if (error && !(error instanceof PortError) && !error.message.startsWith('--floating cannot read'))
+  else if (error && !isExcused(world, process, error))
     violate(world, 'crash', `${unit} on ${machine.name}: ${error.message}`)
   if (error) machine.notBefore[unit] = world.clock.now() + restartDelay
   endProcess(world, process)
+}
+
+/** A daemon cannot start without its disk, and halts if its controller stands still. */
+function isExcused(world: World, { machine, host }: Process, error: Error): boolean {
+  if (error.message.startsWith('the controller makes no progress'))
+    return (['plan-hangs', 'plan-slow'] as const).some(kind => faultOn(world, machine, kind))
+  const isStarting = error instanceof PortError || (error.message.includes('EROFS') && !host?.halted())
+  return isStarting || error.message.startsWith('--floating cannot read')
 }
 
 function optionsOf(
@@ -145,7 +154,11 @@ function optionsOf(
     folder: folders[unit],
     seed: machine.r.next(),
     system: systemOf(world, process, peers),
-    log: (_, text) => process.alive && world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text),
+    log: (event, text) => {
+      if (!process.alive) return
+      world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text)
+      if (event === 'internal') violate(world, 'crash', `${unit} on ${machine.name}: ${text}`)
+    },
     observer: host => {
       process.host = host
       observeInputs(world, process, host)
@@ -209,8 +222,9 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
     cleanUpPredecessor(world, machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
+    const planner = plannerOf(world, process, system.clock)
     const [node, members] = [nodeFor(site.currentConf), membersIn(site.currentConf)]
-    return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, node, members })
+    return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, planner, node, members })
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Random } from '../../core/random.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { type CibFacts, edits } from './cib.ts'
+import { drawDelays } from './draw-delays.ts'
 import { drawDay, drawEpisode, type Stage } from './draw-episodes.ts'
 import { drawLifeCycle } from './draw-life-cycle.ts'
 import { drawMemberChanges } from './draw-member-changes.ts'
@@ -55,6 +56,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   for (const [i, site] of setup.sites.entries()) faults.push(...drawRingFaults(r.fork(10 + i), site, last))
   for (const site of setup.sites) faults.push(...drawStorageFaults(r.fork(20), site, duration))
   faults.push(...drawLifeCycle(r.fork(30), setup, faults, duration))
+  faults.push(...drawDelays(r.fork(103), setup, faults))
   faults.push(...drawTrouble(r.fork(50), setup, duration))
   faults.push(...drawMemberChanges(r.fork(102), setup, duration))
   faults.push(...drawPlanErrors(r.fork(60), setup, faults), ...drawClockSteps(r.fork(61), setup, faults))

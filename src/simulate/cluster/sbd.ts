@@ -96,7 +96,9 @@ export function watchAnnouncements(world: World): (site: Site) => boolean {
   function sample(site: Site, wholeSince: number): void {
     const { machines } = site
     const isInDoubt = machines.some(one =>
-      (['sbd-stopped', 'disk-full', 'fsync-fails'] as const).some(kind => faultOn(world, one, kind)),
+      (['sbd-stopped', 'disk-full', 'fsync-fails', 'disk-slow', 'disk-hangs', 'disk-read-only'] as const).some(kind =>
+        faultOn(world, one, kind),
+      ),
     )
     const isWhole = machines.every(
       one => isSettled(one) && membersAt(one)?.size === machines.length && reachesMajority(world, one),

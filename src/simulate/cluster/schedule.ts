@@ -29,6 +29,8 @@ export const markKinds = ['attribute', 'conditional-edit'] as const
 export const ringKinds = ['link-down', 'reload', 'device-unreachable'] as const
 /** These kinds are drawn separately, for setups with sbd or DRBD. */
 export const storageKinds = ['sbd-fails', 'sbd-stopped', 'replication-cut'] as const
+/** These kinds are drawn separately, around other faults. */
+export const delayKinds = ['disk-slow', 'disk-hangs', 'disk-read-only', 'plan-slow', 'plan-hangs'] as const
 /** These kinds are drawn separately, for random setups of one site. */
 export const lifeCycleKinds = [
   'old-export',
@@ -50,6 +52,7 @@ export type Kind = (
   | typeof troubleKinds
   | typeof lifeCycleKinds
   | typeof storageKinds
+  | typeof delayKinds
   | typeof kinds
   | typeof markKinds
   | typeof ringKinds
@@ -92,7 +95,7 @@ export interface Fault extends TimedFault<Kind> {
   readonly subject?: string
   /** The action of an agent, the edit of a CIB, the scope of maintenance or of a cleanup, or `failback`. */
   readonly action?: string
-  /** The percentage of lost packets, the seconds of a clock step, of a stale state's age or of dampening, a link, or a bid. */
+  /** The percentage of lost packets, the seconds of a clock step, an fsync, a plan, a stale state's age or dampening, a link, or a bid. */
   readonly amount?: number
 }
 

@@ -4,6 +4,7 @@ import { replaceFile } from '../../runtime/host/files.ts'
 import { createDisk } from './disk.ts'
 import { type Run, runSchedule } from './run.ts'
 import {
+  delayKinds,
   type Fault,
   kinds,
   lifeCycleKinds,
@@ -78,6 +79,7 @@ test('seeds draw every size of cluster and every kind of fault', () => {
   expect(new Set(trials.flatMap(one => one.faults.map(fault => fault.kind)))).toEqual(
     new Set([
       ...kinds,
+      ...delayKinds,
       ...markKinds,
       ...memberKinds,
       ...planKinds,

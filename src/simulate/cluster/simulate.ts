@@ -12,12 +12,12 @@
  * 1. The data of a run: `setup`, `schedule`, `world`, `cib`.
  * 2. The main loop: this file, `run`, `inject`, `operator`, `life-cycle`, `foreign-state`, `proposals`, `plan-errors`.
  * 3. The daemons: `spec`, `daemons`, `ring-options`, `satellites`, `replication`.
- * 4. Their environment: `system`, `disk`, `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`.
+ * 4. Their environment: `system`, `disk`, `delays`, `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`.
  * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `rules`, `beliefs`, `marks`, `satellite-clients`, `wrong-clocks`.
  * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`.
  * 7. Recovery checks: `recovery`, `runnable`, `convergence`.
  * 8. Random clusters and faults: `draw-setup`, `draw-conf`, `draw-fencing`, `draw-schedule`, `draw-episodes`, `draw-site-faults`,
- *    `draw-storage`, `draw-life-cycle`.
+ *    `draw-storage`, `draw-delays`, `draw-life-cycle`.
  * 9. The search that coverage steers: `coverage`, `variants`, `steering`.
  */
 

@@ -3,7 +3,6 @@ import { memberId } from '../../formats/booth/address.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { awaitWithTimeout, type Clock } from '../../runtime/host/clock.ts'
-import type { Files } from '../../runtime/host/files.ts'
 import { type Request, readRequest } from '../../runtime/protocol/request.ts'
 import type { Codec } from '../../runtime/ring/codec.ts'
 import type { Datagrams } from '../../runtime/ring/datagrams.ts'
@@ -13,9 +12,10 @@ import { type bindEndpoint, createOutlet, endpoint } from '../../runtime/ring/so
 import { type Channel, channels, type OpenLinks } from '../../runtime/ring/tls/links.ts'
 import { type Transport, type UdpOptions, udpuOver } from '../../runtime/ring/udp.ts'
 import type { Json } from '../../trace/values.ts'
+import { filesOf } from './delays.ts'
 import { failure } from './disk.ts'
 import type { Unit } from './schedule.ts'
-import { type Datagram, faultOn, type Machine, memberOf, type Process, setPower, type World } from './world.ts'
+import { type Datagram, faultOn, type Machine, memberOf, type Process, type World } from './world.ts'
 
 /** The wall-clock time at which each run begins. */
 export const epoch = Date.UTC(2026, 0, 1)
@@ -32,7 +32,7 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
   }
   return {
     clock,
-    files: filesOf(world, process),
+    files: filesOf(world, process, clock),
     bootId: () => String(process.machine.bootedAt),
     openUdp,
     openKnet: options => openKnet({ ...options, soon: clock.soon, system: { bind, clock } }),
@@ -103,27 +103,6 @@ function clockOf(world: World, process: Process): Clock {
     // As in Node, no timer is shorter than a millisecond.
     after: (ms, fire) => after(Math.max(1, ms), fire),
     soon: run => void after(0.05, run),
-  }
-}
-
-function filesOf(world: World, process: Process): Files {
-  const { machine } = process
-  const { disk } = machine
-  const interruptible =
-    <A extends unknown[]>(call: (...args: A) => void) =>
-    (...args: A): void => {
-      if (process.alive) call(...args)
-      if (process.alive && faultOn(world, machine, 'power-off-in-write') && machine.r.chance(0.2)) {
-        machine.notBefore.boot = world.clock.now() + machine.r.between(1000, 20_000)
-        setPower(world, machine, false)
-      }
-      if (!process.alive) throw failure('EIO', 'the process is gone')
-    }
-  return {
-    ...disk,
-    write: interruptible(disk.write),
-    rename: interruptible(disk.rename),
-    syncFolder: interruptible(disk.syncFolder),
   }
 }
 

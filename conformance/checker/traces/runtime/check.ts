@@ -51,7 +51,7 @@ const firstOf = (one: Fault | undefined, other: Fault | undefined): Fault | unde
 function checkersOf({ header, node: { stack }, snapshot }: Opened, now: Moment, tally: Tally): RuleChecker[] {
   if (!header.observed) return [timerRules(false, now, tally)]
   const isDaemon = header.model === undefined
-  const ofHost = [outputRules(stack, !isDaemon, now, tally), timerRules(true, now, tally)]
+  const ofHost = [outputRules(stack, header, now, tally), timerRules(true, now, tally)]
   if (!isDaemon || !stack.machines.some(one => one.name === 'Executor')) return ofHost
   const valuesOf = (machine: string, field: string): readonly unknown[] => {
     const state = snapshot?.[stack.machines.findIndex(one => one.name === machine)] ?? {}

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '15c71a53c6ed4af801bcf364325e9db906cca46ce01c3e202ab621647fb117e9',
+  hash: '96e4603de65f17c6451fd67a84c7c7af8ff8db4f0a1a8773c09b36c800770e9a',
   config: settings.fields,
   phases: [],
   state: rules.state,

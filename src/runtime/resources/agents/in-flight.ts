@@ -1,9 +1,10 @@
-import { readdirSync, rmSync } from 'node:fs'
+import { constants, existsSync, readdirSync, rmSync } from 'node:fs'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { uptime } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type OrphanTreatment, orphanTreatment } from '../../../../gen/cluster/agent-order.ts'
-import { checkTrusted, makeTrustedFolder, readTrustedFile, writeNewFile } from '../../../os/trust.ts'
+import { checkTrusted, readTrustedFile } from '../../../os/trust.ts'
 import { processState } from './process-identity.ts'
 
 /**
@@ -35,11 +36,14 @@ interface Entry {
   readonly until: number
 }
 
+const { O_WRONLY, O_CREAT, O_TRUNC, O_NOFOLLOW } = constants
 const pollMs = 50
 const sinceBoot = (): number => uptime() * 1000
 
 /** Records are not fsynced, since no agent survives a reboot. An action still runs if its record cannot be written. */
 export function openInFlight(folder: string, log: (text: string) => void): InFlight {
+  // One at a time, so that a hung disk takes only one thread of the pool.
+  let writes: Promise<unknown> = Promise.resolve()
   return {
     orphans: (attempt(() => entriesOf(folder)) ?? []).flatMap(name => orphanOf(path.join(folder, name)) ?? []),
     record: (pid, resource, task, timeout) => {
@@ -47,13 +51,20 @@ export function openInFlight(folder: string, log: (text: string) => void): InFli
       const state = processState(pid)
       if (state.kind !== 'running') return () => undefined
       const entry: Entry = { resource, task, since: state.since, until: sinceBoot() + timeout }
-      try {
-        makeTrustedFolder(folder, 0o700)
-        writeNewFile(file, JSON.stringify(entry), 0o600)
-      } catch (error) {
-        log(`cannot record that ${task} of ${resource} is running: ${(error as Error).message}`)
+      let isOver = false
+      const write = async (): Promise<void> => {
+        if (isOver) return
+        if (!existsSync(folder)) await mkdir(folder, { recursive: true, mode: 0o700 })
+        checkTrusted(file)
+        await writeFile(file, JSON.stringify(entry), { mode: 0o600, flag: O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW })
       }
-      return () => attempt(() => rmSync(file))
+      writes = writes
+        .then(write)
+        .catch(error => isOver || log(`cannot record that ${task} of ${resource} is running: ${error.message}`))
+      return () => {
+        isOver = true
+        writes = writes.then(() => rm(file)).catch(() => undefined)
+      }
     },
   }
 }

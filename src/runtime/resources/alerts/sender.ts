@@ -80,7 +80,9 @@ export function createAlertSender(
           log(`${alert.id}: an event is dropped, since ${maxPending} are waiting`)
           continue
         }
-        const sent = withSlot(() => call(alert, numbered, at)).finally(() => pending.delete(sent))
+        const sent = withSlot(() => call(alert, numbered, at))
+          .catch((error: Error) => log(`${alert.id}: it was not called: ${error.message}`))
+          .finally(() => pending.delete(sent))
         pending.add(sent)
       }
     },

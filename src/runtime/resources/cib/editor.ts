@@ -12,7 +12,7 @@ import { type ResourceContext, seconds } from '../context.ts'
 import { machineState } from '../machines.ts'
 import { agentMetadata } from '../metadata.ts'
 import { withNodesOf } from '../node-names.ts'
-import { type Pause, whyTooCostly } from '../plan-cost.ts'
+import type { CostCheck } from '../planning/plan-cost.ts'
 import { listedSatellites, namedSatellites, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
 import { deletionWarnings } from '../safeguards.ts'
@@ -63,7 +63,7 @@ interface EditorOptions {
   readonly state: () => NodeState
   /** For how many milliseconds a change is attempted. */
   readonly patience: () => number
-  readonly tokenTimeout?: (() => number | undefined) | undefined
+  readonly checkCost?: CostCheck | undefined
   /** The ring nodes that a new CIB must have, according to the nodelist and the current membership. */
   readonly members: (partial: boolean) => readonly Member[]
   /** Multicasts an `Edit` of `spec/cluster/edits.mu`. It is refused as stale if its base is no longer the current revision. */
@@ -79,7 +79,7 @@ const maxSummaryLength = 200
 const bytesPerEntry = 100
 
 export function createEditor(
-  { node, state, members, patience, tokenTimeout, revise, supply }: EditorOptions,
+  { node, state, members, patience, checkCost, revise, supply }: EditorOptions,
   { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
@@ -120,7 +120,7 @@ export function createEditor(
   }
 
   /** Compiling, trying and applying a large CIB each delay the Totem token. The pause lets it circulate in between. */
-  function pacer(): Pause {
+  function pacer(): () => Promise<void> {
     let began = clock.now()
     return async () => {
       if (clock.now() - began <= maxStallMs) return
@@ -131,10 +131,12 @@ export function createEditor(
 
   async function prepare(before: Configuration, request: EditRequest): Promise<ReturnType<typeof propose>> {
     const pause = pacer()
-    const [made, token] = [propose(before, request), tokenTimeout?.()]
-    const error = 'cluster' in made && token && (await whyTooCostly(made.cluster.cib, token, before.cluster.cib, pause))
+    const made = propose(before, request)
     await pause()
-    return error ? { error } : made
+    if (!('cluster' in made) || !checkCost) return made
+    const cost = await checkCost(made.cluster.cib, before.cluster.cib)
+    await pause()
+    return 'error' in cost ? cost : { ...made, warnings: [...made.warnings, ...cost.warnings] }
   }
 
   /** One compare-and-swap. Returns undefined if another writer came first. */
@@ -157,6 +159,9 @@ export function createEditor(
       ? await supply(proposal.cluster)
       : await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark, bytes }))
     if ('error' in result) return result.stale ? undefined : result
+    // An empty change is confirmed once all members have saved the CIB.
+    const saved = supplies && (await attempt({ summary, change: root => root }))
+    if (saved && 'error' in saved) return saved
     if (outdated) return stale(request, epoch)
     return {
       done: true,

@@ -6,6 +6,7 @@ import { rec } from '../../../core/value.ts'
 import type { Assembly, ServedHost } from '../../daemon/daemon.ts'
 import type { Service } from '../../daemon/service.ts'
 import { combineListeners } from '../../groups/listeners.ts'
+import { fileWriter } from '../../host/file-work.ts'
 import { severityOfAgentLine } from '../agents/agent-log.ts'
 import type { AgentSystem } from '../agents/program.ts'
 import { createExecutor, type Executor } from '../agents/run.ts'
@@ -56,7 +57,7 @@ export function remoteService(
       return why ? refused(why) : inner.run(operation)
     },
   }
-  const context = { executor, sendSignal, log, system }
+  const context = { executor, sendSignal, log, system, writer: fileWriter(system.files) }
   const calls = agentCalls({
     unplanned: () => ({ ...nothing, source: '', action: undefined, planned: false, first: false }),
     refreshed: call => call,
@@ -101,6 +102,7 @@ export function remoteService(
       running.close()
       await inner.close()
       inherited.close()
+      await context.writer.idle()
     },
   }
 }

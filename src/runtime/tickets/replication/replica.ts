@@ -5,6 +5,7 @@ import { isElement, printVerbatim, readVerbatim } from '../../../formats/cib/ver
 import type { Element } from '../../../formats/cib/xml.ts'
 import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
 import type { ServedHost } from '../../daemon/daemon.ts'
+import { savedOn } from '../../host/background-saves.ts'
 import { digestOf, partsOf, sections, select, withCopy } from './copy.ts'
 import { differenceOf } from './difference.ts'
 import { markedIn, presentIn, redacted, redactedText, withLocalValues, withoutLocalValues } from './local-values.ts'
@@ -67,9 +68,14 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
 
   /** Runs steps one at a time. A CIB that was read before another step wrote it would count as an edit. */
   function serialised<T>(step: () => T | Promise<T>): Promise<T> {
-    const result = queue.then(step)
+    const result = queue.then(step).finally(saved)
     queue = result.catch(() => undefined)
     return result
+  }
+
+  /** No version leaves this member before it is stored. */
+  async function saved(): Promise<void> {
+    if (!(await savedOn(host.disk))) throw new Error(`its state cannot be saved: ${host.disk.failure()}`)
   }
 
   function cluster(): SiteCib {
@@ -86,7 +92,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
 
   async function record(): Promise<void> {
     for (let i = 0; i < maxAttempts; i++) {
-      const before = await read()
+      const before = await read().finally(saved)
       const { known, digest } = host.state()[0] as ConfigReplicaState
       const after = withRecord(before, ticket, { version: entriesOf(known), digest })
       if (after === before || (await cluster().change(before, after, `record the version of ${ticket}`))) return
@@ -121,6 +127,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
     const compared = decide({ kind: 'Compare', ...offered, local: digestOf(own) })
     const lines = differenceOf(...redacted(own, copy, hidden))
     if (compared.outcome !== 'Proceed' || offer.dryRun) return { ...compared, lines }
+    await saved()
     try {
       if (!(await cluster().change(before, after, `replicate ${ticket} from ${nameOf(sender)}`))) return undefined
     } catch (error) {

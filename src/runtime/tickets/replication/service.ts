@@ -216,6 +216,7 @@ function hostOf(ticket: string, daemon: Assembly, options: ReplicationOptions): 
   return daemon.host(node, {
     name,
     folder: path.join(folder, name),
+    saves: 'beforeSends',
     send: () => undefined,
     ...(trace !== undefined && { trace: `${trace}.${name}` }),
   })

@@ -1,16 +1,15 @@
-import { migratable } from '../../../gen/cluster/migration.ts'
-import { coldStart, failover, stepsPerMillisecond } from '../../../gen/cluster/planner/workload.ts'
-import { idleInput, planTransition, type TransitionPlan } from '../../../gen/cluster/planner.ts'
-import type { Cib, Constraint } from '../../../gen/policy/cib.ts'
-import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
-import { withinSteps } from '../../core/step-budget.ts'
-import { List, rec, same } from '../../core/value.ts'
-import { chainsOf } from '../../policy/chains.ts'
-import { grouped } from '../../policy/lookup.ts'
-import { printable } from './agents/results.ts'
+import { coldStart, stepsPerMillisecond } from '../../../../gen/cluster/planner/workload.ts'
+import type { Cib, Constraint } from '../../../../gen/policy/cib.ts'
+import { unpackConfiguration } from '../../../../gen/policy/scheduler.ts'
+import { List, rec, same } from '../../../core/value.ts'
+import { chainsOf } from '../../../policy/chains.ts'
+import { grouped } from '../../../policy/lookup.ts'
+import { printable } from '../agents/results.ts'
+import type { PlanLimits } from './limits.ts'
+import { type Planner, realPlanner } from './planner.ts'
+import { trialSteps } from './trials.ts'
 
-/** Lets the token circulate between two trials. */
-export type Pause = () => Promise<void>
+export type CostCheck = (cib: Cib, current: Cib) => ReturnType<typeof checkPlanCost>
 
 /** Following a chain of colocations takes at least this many steps for each resource in it and each node. */
 const stepsPerLink = 25
@@ -20,40 +19,41 @@ const stepsPerPair = 500
 const locationsPerTrial = 50
 
 /**
- * Explains why plans for a CIB could cost the ring its token, whose timeout is `token` milliseconds. A `current` CIB that is too costly
- * already may be changed in every way that does not enlarge it.
+ * Warns of a CIB whose plans would delay a failover, and refuses one whose plans would make the nodes halt. A `current` CIB that is too
+ * costly already may be changed in every way that does not enlarge it.
  */
-export async function whyTooCostly(
+export async function checkPlanCost(
   given: Cib,
-  token: number,
+  limits: PlanLimits,
   current?: Cib,
-  pause: Pause = async () => undefined,
-): Promise<string | undefined> {
-  const limit = token * stepsPerMillisecond
+  planner: Planner = realPlanner,
+): Promise<{ readonly error: string } | { readonly warnings: readonly string[] }> {
   const [cib, before] = [coldStart(given), current && coldStart(current)]
-  if (before && same(shapeOf(cib), shapeOf(before))) return undefined
-  if (await fits(cib, limit, pause)) return undefined
-  if (before && isNoLarger(cib, before) && !(await fits(before, limit, pause))) return undefined
-  const { cause, remedy } = causeOf(cib, limit)
-  return (
-    `with ${printable(cause)}, a plan would take more than ${limit.toLocaleString('en')} steps, and could hold up the ring beyond ` +
-    `its token timeout of ${token} ms. ${remedy}, or raise totem.token`
-  )
-}
-
-/** The plan that follows a new ring. */
-export function planFor(cib: Cib): TransitionPlan {
-  return planTransition(rec({ ...idleInput(cib), doubted: migratable(cib) }))
+  if (before && same(shapeOf(cib), shapeOf(before))) return { warnings: [] }
+  const ms = await expectedMs(cib, limits, planner).catch((error: Error) => error)
+  // The change may be a step towards undoing the cause.
+  if (typeof ms !== 'number') return { warnings: [`a trial plan for this CIB has failed: ${printable(ms.message)}`] }
+  if (ms <= limits.warned) return { warnings: [] }
+  const { cause, remedy } = causeOf(cib, Math.min(ms, limits.refused) * stepsPerMillisecond)
+  const effect =
+    ms <= limits.refused
+      ? `may take up to ${Math.ceil(ms / 1000)} s, which delays each failover and each stop for a lost ticket`
+      : `could take more than ${limits.refused / 1000} s, after which a node counts as hung`
+  const text = `with ${printable(cause)}, a plan ${effect}. ${remedy}`
+  const isAccepted =
+    ms <= limits.refused ||
+    (before && isNoLarger(cib, before) && (await expectedMs(before, limits, planner).catch(() => 0)) > limits.refused)
+  return isAccepted ? { warnings: [text] } : { error: text }
 }
 
 /** The chains are also counted, because a ban can hide them from both trials until an attribute changes. */
-async function fits(cib: Cib, steps: number, pause: Pause): Promise<boolean> {
-  const limit = steps - stepsPerPair * cib.constraints.items.flatMap(relationName).length
-  if (chainSteps(cib) > limit) return false
-  await pause()
-  const start = withinSteps(limit, () => planFor(cib))
-  await pause()
-  return start !== undefined && withinSteps(limit, () => planFor(failover(start.result.transition.work))) !== undefined
+async function expectedMs(cib: Cib, { inline, refused }: PlanLimits, planner: Planner): Promise<number> {
+  const [pairs, chains] = [stepsPerPair * cib.constraints.items.flatMap(relationName).length, chainSteps(cib)]
+  const argument = rec({ cib, limit: refused * stepsPerMillisecond - pairs })
+  if (chains > argument.limit) return Number.POSITIVE_INFINITY
+  const call = { name: 'trialSteps', argument, compute: () => trialSteps(argument) }
+  const steps = planner.within(inline, call)?.result ?? (await planner.inThread(call))
+  return (pairs + Math.max(chains, steps)) / stepsPerMillisecond
 }
 
 function chainSteps(cib: Cib): number {

@@ -1,0 +1,52 @@
+/// Confirms revisions and revocations only when their saves have ended (see `totem/saves`). Both take effect at once.
+///
+/// `SlowSaves` (cluster/models/slow-disk) checks that a committed revision is on every member's disk, and an acknowledged one is there as
+/// committed.
+
+use totem/saves: AwaitSave, SaveEnded
+use cluster/messages: Announce, ClusterRequest, ringNodesOf
+use cluster/replication/storage: RequestKey
+use cluster/revisions: Revision
+
+part of Replicator {
+  state {
+    /// What waits for a save on this ring, oldest first.
+    unsavedRevisions: list<Revision> = []
+    unsavedRevocations: list<RequestKey> = []
+  }
+
+  routine awaitRevision() {
+    unsavedRevisions := append(unsavedRevisions, revision())
+    emit AwaitSave(owner: "CibStore", number: synced.seq)
+  }
+
+  /// `Leases` stores a revocation against nodes that have missed it. If none has, the grant is gone for good.
+  fn revocationNeedsSave(order: ClusterRequest): bool =
+    config.awaitsSaves and order is SetTicket(_, false, _) and not ringNodesOf(configuration().cluster) subset replicas
+  routine awaitRevocation(request: RequestKey) {
+    unsavedRevocations := append(unsavedRevocations, request)
+    emit AwaitSave(owner: "Leases", number: synced.seq)
+  }
+
+  on SaveEnded(owner, number, stored) {
+    when number == synced.seq and phase == Accepting else "its ring has ended"
+    if first(unsavedRevocations) is Some(request) and owner == "Leases" {
+      unsavedRevocations := drop(unsavedRevocations, 1)
+      if stored { reportApplied(request, false) } else { reportNotStored(request) }
+    }
+    if first(unsavedRevisions) is Some(saved) and owner == "CibStore" {
+      unsavedRevisions := drop(unsavedRevisions, 1)
+      if stored { announceStored(saved) } else { failUncommitted() }
+    }
+  }
+
+  /// The revision is reported again with the next change, or when the disk has recovered.
+  routine failUncommitted() {
+    for one in uncommitted { reportNotStored(one.request) }
+    uncommitted := []
+    reportedRevision := None
+  }
+  routine reportNotStored(request: RequestKey) {
+    emit Announce(msg: NotStored(ring: synced, asker: request.asker, id: request.id))
+  }
+}

@@ -1,0 +1,95 @@
+/// What waits for a save, and what does not. The scenarios play the disk and the other members.
+
+use totem/saves: AwaitSave
+use totem/types: Ring
+use cluster/leases: LeaseExpired
+use cluster/messages: Announce, RequestAnswered
+use cluster/revisions: CommitState, Revision
+use cluster/models/cibs: bare
+use cluster/models/scripted: ScriptedController, ScriptedReplicator, ScriptedServices, firstRing, nextRing
+
+model SavingController of ScriptedController {
+  nodes { Controller { initial: bare(3), awaitsSaves: true } }
+}
+model SavingReplicator of ScriptedReplicator {
+  nodes { Replicator { tracksCommits: true, awaitsSaves: true } }
+}
+
+fn hasReport(all: list<Announce>): bool = exists one in all: one.msg is StateReport(_, _)
+
+scenario "a ring that lacks a node waits for the save of a newcomer, but not for that of a loss" on SavingController {
+  run Regular(firstRing, { 1, 2 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  expect emitted(AwaitSave) == [AwaitSave("Controller", firstRing.seq)] and not hasReport(emitted(Announce))
+  expect get(1.seen, 2) == Some(firstRing.seq)
+  run SaveEnded("CibStore", firstRing.seq, true) at 1
+  expect not hasReport(emitted(Announce))
+  run SaveEnded("Controller", firstRing.seq, true) at 1
+  expect hasReport(emitted(Announce))
+  run Transitional(nextRing, { 1 }) at 1
+  run Regular(nextRing, { 1 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  expect emitted(AwaitSave) == [] and hasReport(emitted(Announce))
+}
+
+scenario "a whole ring acts at once, and the next one waits for the save that it has begun" on SavingController {
+  run Regular(firstRing, { 1, 2, 3 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  expect hasReport(emitted(Announce))
+  run Transitional(nextRing, { 1, 2 }) at 1
+  run Regular(nextRing, { 1, 2 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  expect not hasReport(emitted(Announce))
+  run SaveEnded("Controller", firstRing.seq, false) at 1
+  expect hasReport(emitted(Announce))
+  // Node 2 has restarted between two rings.
+  run Transitional(Ring(1, 99), { 1 }) at 1
+  run Regular(Ring(1, 99), { 1, 2 }) at 1
+  run Synchronized(bare(3), {}) at 1
+  expect emitted(AwaitSave) == [AwaitSave("Controller", 99)]
+}
+
+scenario "a revocation that a node has missed is confirmed only when it is saved" on SavingReplicator {
+  run FirstCib(bare(2)) at 1
+  run Regular(firstRing, { 1 }) at 1
+  run Serving(quorate: true) at 1
+  run SubmitRequest(1, SetTicket("a", false, false)) at 1
+  run SubmitRequest(2, SetTicket("b", false, false)) at 1
+  settle for 5ms
+  expect emitted(RequestAnswered) == []
+  run SaveEnded("Leases", firstRing.seq, true) at 1
+  run SaveEnded("Leases", firstRing.seq, false) at 1
+  settle for 5ms
+  expect emitted(RequestAnswered) == [RequestAnswered(1, done: true), RequestAnswered(2, done: false)]
+}
+
+const unedited: CommitState = CommitState(
+  Revision(firstRing, 0),
+  committed: Revision(firstRing, 0),
+  usedOn: firstRing.seq
+)
+
+scenario "a restarted node may have used its CIB on a later ring, so an uncommitted change is dropped" on SavingReplicator {
+  run FirstCib(bare(2)) at 1
+  run Regular(firstRing, { 1 }) at 1
+  run Serving(quorate: true) at 1
+  run Regular(nextRing, { 1, 2 }) at 1
+  run Announced(CommitOffer(nextRing, unedited with { revision: Revision(firstRing, 1) }), from: 2) at 1
+  run SyncDone(nextRing) at 1
+  settle for 5ms
+  expect 1.withAbandonedChanges == {}
+  run CommitStateLoaded(unedited) at 1
+  run SyncDone(nextRing) at 1
+  settle for 5ms
+  expect 1.withAbandonedChanges == { 2 }
+}
+
+scenario "a lease is timed from its arrival, however long it has waited behind a plan" on ScriptedServices {
+  run Regular(firstRing, { 1, 2 }) at 1
+  run TakeDeliveries(1, waited: 7s) at 1
+  run ApplyRequest(LeaseTicket("a", 10s, false), from: 2) at 1
+  settle for 2900ms
+  expect emitted(LeaseExpired) == []
+  settle for 200ms
+  expect emitted(LeaseExpired) == [LeaseExpired("a")]
+}

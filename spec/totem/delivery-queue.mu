@@ -1,0 +1,66 @@
+/// The queue between the ring and the machines above it, which lets the token circulate while the controller plans.
+///
+/// With `config.queues`, messages and configurations wait here in their order until the runtime takes them in a step of its own. The
+/// runtime postpones that step while another thread computes its plan. To the machines above, this looks like a slow ring: their timers and
+/// other inputs go on, and their multicasts may fall into a later ring.
+///
+/// A node whose queue does not advance must not remain a member, because the others would wait for it instead of fencing it. It halts.
+///
+/// totem/models/lag checks that lagging nodes still agree on their quorum (`Lagging2`), and that a node has noticed a partition or halted
+/// in time (`StalledNode`).
+
+use totem/types: Ring, SequencedMessage, Transitional
+
+type RingEvent =
+  | MessageEvent(message: SequencedMessage)
+  | TransitionalEvent(ring: Ring, members: set<Node>)
+  | RegularEvent(ring: Ring, members: set<Node>)
+
+/// From the runtime: pass on this many events, of which the first has `waited` so long.
+signal TakeDeliveries(count: int, waited: duration)
+/// Internal: each event is passed on after all consequences of the previous one.
+signal Dequeued(event: RingEvent)
+/// To the runtime: this node must halt, because its queue has not advanced in time or is `full`.
+signal DeliveriesStalled(full: bool)
+
+/// The longest time for which a node's queue may stand still. No event waits for more than twice as long.
+const longestStall: duration = 60s
+
+part of Totempg {
+  state {
+    undelivered: list<RingEvent> = []
+    undeliveredBytes: int = 0
+  }
+  timer deliveryStall = config.stallLimit
+
+  routine enqueue(event: RingEvent) {
+    if undelivered == [] { arm deliveryStall }
+    undelivered := append(undelivered, event)
+    undeliveredBytes := undeliveredBytes + bytesOf(event)
+    if undeliveredBytes > config.queueBytes { emit DeliveriesStalled(full: true) }
+  }
+
+  on TakeDeliveries(count, waited) {
+    when undelivered != [] else "the queue is empty"
+    for event in take(undelivered, count) {
+      undeliveredBytes := undeliveredBytes - bytesOf(event)
+      emit Dequeued(event)
+    }
+    undelivered := drop(undelivered, count)
+    if undelivered == [] {
+      cancel deliveryStall
+    } else {
+      arm deliveryStall for min(config.stallLimit, max(0s, config.stallLimit * 2 - waited))
+    }
+  }
+
+  on Dequeued(event) {
+    match event {
+      MessageEvent(message) => passMessage(message)
+      TransitionalEvent(ring, members) => emit Transitional(ring, members)
+      RegularEvent(ring, members) => passRegular(ring, members)
+    }
+  }
+
+  on deliveryStall { emit DeliveriesStalled(full: false) }
+}

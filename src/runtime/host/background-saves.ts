@@ -1,0 +1,155 @@
+import { changedMachines } from '../../core/durable.ts'
+import type { NodeState, Stack } from '../../core/stack.ts'
+import { type Clock, every } from './clock.ts'
+import { runInBackground } from './file-work.ts'
+import type { Files } from './files.ts'
+import type { Store } from './store.ts'
+import type { Witness } from './witness.ts'
+
+/** The state of the disk under one host. */
+export interface Disk {
+  readonly isFull: () => boolean
+  /** Why saves fail, while they do. */
+  readonly failure: () => string | undefined
+  /** Whether a state that is larger by this size could be saved now. No space is set aside for it. */
+  readonly hasSpaceFor: (bytes: number) => boolean
+  /** The listener is called when `isFull` or `failure` changes. */
+  readonly watch: (listener: () => void) => void
+  /**
+   * Calls back when the present durable state of this machine, or of all, is on disk, or with `false` if the disk does not take it. That
+   * may be at once. Calls for the same machine are answered in order.
+   */
+  readonly whenSaved: (then: (stored: boolean) => void, machine?: string) => void
+}
+
+/** Saves a host's state while its steps go on. One save runs at a time, and the next covers all changes since it began. */
+export interface BackgroundSaves {
+  /** The first state is saved before this returns, or it throws: a node that cannot count its start must not run. */
+  readonly save: (state: NodeState) => void
+  readonly isSettled: () => boolean
+  readonly disk: Disk
+  readonly close: () => void
+}
+
+interface Options {
+  readonly stack: Stack
+  readonly clock: Clock
+  readonly files: Files
+  readonly witness?: Witness | undefined
+  /** Called when a save begins. Returns the function that is called at its end. */
+  readonly timing: () => () => void
+}
+
+/** A disk on which one call takes longer counts as failing until the save has ended. */
+export const hungDiskMs = 30_000
+const diskCheckMs = 2000
+const maxWaiting = 10_000
+
+interface Waiter {
+  readonly version: number
+  readonly machine: string | undefined
+  readonly answer: (stored: boolean) => void
+}
+
+export function backgroundSaves(store: Store, { stack, clock, files, witness, timing }: Options): BackgroundSaves {
+  const listeners: (() => void)[] = []
+  /** States are numbered. These are the versions in which each machine has last changed. */
+  const changedIn = new Map<string | undefined, number>()
+  const waiting: Waiter[] = []
+  let latest: NodeState | undefined
+  let [version, savedVersion] = [0, 0]
+  let [isSaving, isOpen] = [false, true]
+  let failure: string | undefined
+  let published: readonly unknown[] = [store.disk.isFull(), failure]
+  let cancelTimeout = (): void => undefined
+
+  function begin(): void {
+    if (isSaving || !isOpen || !latest) return
+    isSaving = true
+    const [saving, observed, timed] = [version, witness?.beginSave(), timing()]
+    const around = (stretch: () => void): void => {
+      cancelTimeout()
+      // A later daemon may own the files by now.
+      if (!isOpen) return
+      cancelTimeout = clock.after(hungDiskMs, () => fail(`a write has not ended in ${hungDiskMs / 1000} s`))
+      if (observed) observed.during(stretch)
+      else stretch()
+    }
+    const end = (error?: Error): void => {
+      cancelTimeout()
+      observed?.end(error === undefined)
+      timed()
+      isSaving = false
+      failure = error?.message
+      if (!error) savedVersion = saving
+      if (!error && version > savedVersion) begin()
+      publish()
+    }
+    runInBackground(files, store.saving(latest), around).then(() => end(), end)
+  }
+
+  function fail(why: string): void {
+    failure = why
+    publish()
+  }
+
+  function publish(): void {
+    answerWaiters()
+    const [before, now] = [published, [store.disk.isFull(), failure]]
+    published = now
+    if (now.some((one, i) => one !== before[i])) for (const listener of listeners) listener()
+  }
+
+  /** An answer may cause a step that adds waiters. */
+  function answerWaiters(): void {
+    const isDue = (one: Waiter): boolean => one.version <= savedVersion || failure !== undefined
+    for (let at = waiting.findIndex(isDue); at >= 0; at = waiting.findIndex(isDue))
+      for (const { version, machine, answer } of waiting.splice(at, 1))
+        answer(version <= savedVersion && store.disk.isComplete(machine))
+  }
+
+  function save(state: NodeState): void {
+    const before = latest
+    latest = state
+    if (before) noteChange(before, state)
+    else if (witness) witness.save(() => store.save(state))
+    else store.save(state)
+  }
+
+  function noteChange(before: NodeState, state: NodeState): void {
+    version++
+    for (const name of [undefined, ...changedMachines(stack, before, state)]) changedIn.set(name, version)
+    if (failure === undefined) begin()
+  }
+
+  const stopChecking = every(clock, diskCheckMs, () => {
+    if (isSaving) return
+    if (store.checkDisk() || failure !== undefined) begin()
+    publish()
+  })
+
+  return {
+    save,
+    isSettled: () => version === savedVersion && !isSaving && failure === undefined,
+    disk: {
+      isFull: store.disk.isFull,
+      failure: () => failure,
+      hasSpaceFor: bytes => failure === undefined && store.disk.hasSpaceFor(bytes),
+      watch: listener => void listeners.push(listener),
+      whenSaved: (answer, machine) => {
+        if (waiting.push({ version: changedIn.get(machine) ?? 0, machine, answer }) <= maxWaiting) answerWaiters()
+        else fail(`more than ${maxWaiting} effects have waited for one save`)
+      },
+    },
+    close: () => {
+      isOpen = false
+      stopChecking()
+      cancelTimeout()
+    },
+  }
+}
+
+/** `Disk.whenSaved` for the whole state, as a promise. */
+export function savedOn(disk: Disk): Promise<boolean> {
+  return new Promise(resolve => disk.whenSaved(resolve))
+}

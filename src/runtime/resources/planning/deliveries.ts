@@ -1,0 +1,141 @@
+import type { DeliveriesStalled } from '../../../../gen/totem/delivery-queue.ts'
+import type { TotempgState } from '../../../../gen/totem/totempg.ts'
+import { type CostlyCall, withDelegate } from '../../../core/delegation.ts'
+import { Breach } from '../../../core/machine.ts'
+import type { NodeStep } from '../../../core/stack.ts'
+import { rec, same } from '../../../core/value.ts'
+import type { Assembly } from '../../daemon/daemon.ts'
+import type { Service } from '../../daemon/service.ts'
+import type { Host } from '../../host/host.ts'
+import { planLimitsOf } from './limits.ts'
+import { type Planner, realPlanner } from './planner.ts'
+
+/** A call that a thread has taken over. `outcome` returns its result, or throws its error. */
+interface Delegated {
+  readonly call: CostlyCall<unknown>
+  outcome?: () => unknown
+}
+
+/** Abandons a step. Steps are pure, so it can be repeated. */
+class Postponed extends Error {}
+
+/** Events that arrive within this time count as equally old. */
+const ageStepMs = 100
+const maxBatch = 1024
+const slowPlanMs = 2000
+
+/**
+ * Empties the queue of `spec/totem/delivery-queue.mu`. A step whose plan is not quickly computed is abandoned, and is taken again when
+ * another thread has that plan. Meanwhile the host takes all other inputs.
+ */
+export function deliveryService(
+  host: Host,
+  { system: { clock }, log }: Pick<Assembly, 'system' | 'log'>,
+  planner: Planner = realPlanner,
+): Service {
+  const totempg = host.node.stack.machines.findIndex(one => one.name === 'Totempg')
+  const delegated = new Set<Delegated>()
+  /** The events in the queue, by their time of arrival. */
+  const arrivals: { readonly at: number; count: number }[] = []
+  let [queued, batch] = [0, maxBatch]
+  let phase: 'idle' | 'due' | 'planning' | 'closed' = 'idle'
+  const lag = (): number => clock.now() - (arrivals[0]?.at ?? clock.now())
+
+  function observe({ state }: NodeStep): void {
+    const added = (state[totempg] as TotempgState).undelivered.size - queued
+    if (added === 0) return
+    queued += added
+    const [first, last] = [arrivals[0], arrivals.at(-1)]
+    if (added < 0 && first) first.count += added
+    else if (last && clock.now() - last.at < ageStepMs) last.count += added
+    else arrivals.push({ at: clock.now(), count: added })
+    if (first?.count === 0) arrivals.shift()
+    if (queued === 0) delegated.clear()
+    schedule()
+  }
+
+  function schedule(): void {
+    if (phase !== 'idle' || queued === 0) return
+    phase = 'due'
+    clock.soon(take)
+  }
+
+  function take(): void {
+    if (phase !== 'due') return
+    phase = 'idle'
+    const count = Math.min(batch, arrivals[0]?.count ?? 0)
+    const waited = lag() < ageStepMs ? 0 : Math.ceil(lag())
+    host.trySignal(rec({ kind: 'TakeDeliveries', count, waited }), step => attempt(step, count))
+  }
+
+  function attempt(step: () => NodeStep, count: number): NodeStep | undefined {
+    const used: Delegated[] = []
+    let spent = 0
+
+    function resultOf<T>(call: CostlyCall<T>): T {
+      const known = [...delegated].find(one => one.call.name === call.name && same(one.call.argument, call.argument))
+      if (known?.outcome) {
+        used.push(known)
+        return known.outcome() as T
+      }
+      const [began, left] = [clock.now(), planLimitsOf(host.configured()).inline - spent]
+      const done = known || left < 1 ? undefined : planner.within(left, call)
+      spent += clock.now() - began
+      if (done) return done.result
+      if (!known) void delegate({ call })
+      throw new Postponed()
+    }
+
+    try {
+      const result = withDelegate(resultOf, step)
+      for (const one of used) delegated.delete(one)
+      batch = Math.min(maxBatch, 2 * batch)
+      return result
+    } catch (error) {
+      if (!(error instanceof Postponed)) throw error
+      // The events before the costly one need not wait.
+      batch = 1
+      if (count > 1) schedule()
+      else phase = 'planning'
+      return undefined
+    }
+  }
+
+  async function delegate(job: Delegated): Promise<void> {
+    const began = clock.now()
+    delegated.add(job)
+    try {
+      const result = await planner.inThread(job.call)
+      job.outcome = () => result
+    } catch (error) {
+      job.outcome = () => {
+        throw error
+      }
+    }
+    const took = clock.now() - began
+    if (phase !== 'closed' && took >= slowPlanMs)
+      log(
+        'controller',
+        `planning took ${(took / 1000).toFixed(1)} s, for which the ring's messages had to wait`,
+        'warning',
+      )
+    if (phase === 'planning') phase = 'idle'
+    schedule()
+  }
+
+  function halt({ full }: DeliveriesStalled): never {
+    const since = `${Math.round(lag() / 1000)} s`
+    const what = full ? `its queue has filled up in ${since}` : `the ring's messages have waited for ${since}`
+    throw new Breach('the controller makes no progress', what)
+  }
+
+  return {
+    observe,
+    handlerFor: kind => (kind === 'DeliveriesStalled' ? signal => halt(signal as DeliveriesStalled) : undefined),
+    status: () => (lag() >= slowPlanMs ? { controllerLag: Math.round(lag()) } : undefined),
+    metrics: () =>
+      '# HELP muster_controller_lag_seconds How long the oldest message of the ring has waited for a plan.\n' +
+      `# TYPE muster_controller_lag_seconds gauge\nmuster_controller_lag_seconds ${(lag() / 1000).toFixed(3)}\n`,
+    close: () => (phase = 'closed'),
+  }
+}

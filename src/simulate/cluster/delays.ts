@@ -1,0 +1,66 @@
+/* The disk and the processors as one simulated process sees them. Both take time. */
+
+import type { Clock } from '../../runtime/host/clock.ts'
+import { changeNow } from '../../runtime/host/file-work.ts'
+import type { FileChange, Files } from '../../runtime/host/files.ts'
+import type { Planner } from '../../runtime/resources/planning/planner.ts'
+import { failure } from './disk.ts'
+import type { Kind } from './schedule.ts'
+import { faultOn, type Process, setPower, violate, type World } from './world.ts'
+
+const pollMs = 250
+const healthySyncMs = 2
+
+/** Waits for the seconds of a `slow` fault, and while a `hung` one lasts. */
+function delayed(world: World, { machine }: Process, clock: Clock, [slow, hung]: readonly [Kind, Kind]): Promise<void> {
+  return new Promise(resolve => {
+    const poll = (): void => void (faultOn(world, machine, hung) ? clock.after(pollMs, poll) : resolve())
+    clock.after(healthySyncMs + 1000 * (faultOn(world, machine, slow)?.amount ?? 0), poll)
+  })
+}
+
+export function filesOf(world: World, process: Process, clock: Clock): Files {
+  const { machine } = process
+  const { disk } = machine
+
+  function change(...call: FileChange): void {
+    if (faultOn(world, machine, 'disk-read-only')) throw failure('EROFS', 'read-only file system')
+    if (process.alive) changeNow(disk, call)
+    if (process.alive && faultOn(world, machine, 'power-off-in-write') && machine.r.chance(0.2)) {
+      machine.notBefore.boot = world.clock.now() + machine.r.between(1000, 20_000)
+      setPower(world, machine, false)
+    }
+    if (!process.alive) throw failure('EIO', 'the process is gone')
+  }
+
+  /** Only a node that is starting may wait for its disk. */
+  function blocking(...call: FileChange): void {
+    if (process.daemon && process.unit === 'node')
+      violate(world, 'noWaitForDisk', `${machine.name} holds up its ring for a ${call[0]} of ${call[1]}`)
+    change(...call)
+  }
+
+  return {
+    ...disk,
+    write: (file, text) => blocking('write', file, text),
+    append: (file, text) => blocking('append', file, text),
+    overwrite: (file, text) => blocking('overwrite', file, text),
+    rename: (from, to) => blocking('rename', from, to),
+    remove: file => blocking('remove', file),
+    syncFolder: folder => blocking('syncFolder', folder),
+    inBackground: async call => {
+      if (call[0] !== 'rename' && call[0] !== 'remove')
+        await delayed(world, process, clock, ['disk-slow', 'disk-hangs'])
+      change(...call)
+    },
+  }
+}
+
+export function plannerOf(world: World, process: Process, clock: Clock): Planner {
+  const kinds = ['plan-slow', 'plan-hangs'] as const
+  return {
+    within: (_, { compute }) =>
+      kinds.some(kind => faultOn(world, process.machine, kind)) ? undefined : { result: compute() },
+    inThread: ({ compute }) => delayed(world, process, clock, kinds).then(compute),
+  }
+}
