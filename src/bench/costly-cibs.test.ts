@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
-import { whyTooCostly } from '../runtime/resources/plan-cost.ts'
+import { checkPlanCost } from '../runtime/resources/planning/plan-cost.ts'
 import { compiled, costlyCibs } from './costly-cibs.ts'
+
+const whyTooCostly = async (cib, refused, current) =>
+  (await checkPlanCost(cib, { inline: 60_000, warned: 0, refused }, current)).error
 
 const cibOf = (family, size, from = '', to = '') => {
   const { xml, nodes } = costlyCibs[family](size)
@@ -8,7 +11,7 @@ const cibOf = (family, size, from = '', to = '') => {
 }
 
 test.each([
-  ['spread groups', 16, /the colocation spread, .* by utilization instead, or raise totem.token/],
+  ['spread groups', 16, /the colocation spread, .* by utilization instead/],
   ['ordered sets', 30, /the 900 pairs of the constraint sets/],
   ['one unique clone', 200, /the 200 members of r0/],
   ['primitives', 200, /201 resources and instances on 3 nodes/],
@@ -48,4 +51,10 @@ test('a stored CIB beyond the bound can be changed and reduced, but not enlarged
   expect(await whyTooCostly(cibOf('spread groups', 16, 'value="100"', 'value="5"'), 3000, stored)).toBeUndefined()
   expect(await whyTooCostly(cibOf('spread groups', 15), 3000, stored)).toBeUndefined()
   expect(await whyTooCostly(cibOf('spread groups', 17), 3000, stored)).toMatch(/colocation spread/)
+})
+
+test('a plan that only delays a failover gets a warning, also if a thread tries it', async () => {
+  expect(await checkPlanCost(cibOf('primitives', 200), { inline: 1, warned: 100, refused: 60_000 })).toEqual({
+    warnings: [expect.stringMatching(/201 resources .* may take up to 1 s, which delays each failover/)],
+  })
 })

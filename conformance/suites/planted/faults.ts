@@ -50,9 +50,9 @@ const timers: Faults = {
 
 const storage: Faults = {
   saved_after_sending: {
-    file: 'host/host.ts',
-    edits: { '  save()\n': 'setTimeout(save, 0)\n' },
-    workload: 'restart',
+    file: 'daemon/served-host.ts',
+    edits: { "order === 'beforeSends'": 'false' },
+    workload: 'ticket',
     shows: { rule: 'savedFirst', why: /was sent .* before the durable state/ },
   },
   file_not_synced: {
@@ -62,14 +62,14 @@ const storage: Faults = {
     shows: { rule: 'synced', why: /write unsynced/ },
   },
   folder_not_synced: {
-    file: 'host/files.ts',
-    edits: { 'files.syncFolder(path.dirname(file))': '' },
+    file: 'host/file-work.ts',
+    edits: { "yield ['syncFolder', path.dirname(file)]": '' },
     workload: 'ticket',
     shows: { rule: 'synced', why: /rename unsynced/ },
   },
   previous_state_saved: {
     file: 'host/store.ts',
-    edits: { 'latest = state\n      guarded(store)': 'guarded(store); latest = state' },
+    edits: { 'writer.write(state)': 'writer.write(saved)' },
     workload: 'protocol',
     shows: { rule: 'saved', why: /wrote another state/ },
   },

@@ -24,11 +24,13 @@ const config = (from: CorosyncConf, machine: string): Record<string, unknown> =>
 describe('a configuration', () => {
   test('gives the machines every field that they have, and no others', () => {
     const given = machineConfigs(conf('')) as Readonly<Record<string, Readonly<Record<string, unknown>>>>
-    // `renewAt` follows from the wire format, so the spec's default applies.
+    // These have the spec's default, or are set by `withBackgroundWork`.
     for (const machine of corosync.machines)
       expect(Object.keys(given[machine.name] ?? {}).sort()).toEqual(
         machine.config
-          .filter(one => one.name !== 'renewAt')
+          .filter(
+            one => !['renewAt', 'reserve', 'queues', 'stallLimit', 'queueBytes', 'awaitsSaves'].includes(one.name),
+          )
           .map(field => field.name)
           .sort(),
       )

@@ -46,7 +46,7 @@ test('status, metrics and requests are those of its services', async () => {
     },
   ])
   expect(await ask({ do: 'status' })).toEqual({ error: 'the node is starting' })
-  expect((await started).metrics()).toBe('a 1\nb 2\n')
+  expect((await started).metrics()).toMatch(/\na 1\nb 2\n$/)
   expect(await ask({ do: 'status' })).toEqual({ a: 1, b: 2 })
   expect(await ask({ do: 'heal' })).toBe('healed')
   expect(await ask({ do: 'reload' })).toEqual({ error: 'bad file' })

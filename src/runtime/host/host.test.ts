@@ -101,32 +101,6 @@ function bench(over: Partial<Ports> = {}, kept?: readonly CounterState[], machin
 
 const counts = (host: Host) => (host.state()[0] as unknown as CounterState).count
 
-describe('a message sent before the signal of sendBefore', () => {
-  /** A message is passed on and adds `stored` to the count; then the signal adds 1, and is passed on as well. */
-  function logOf(stored: number, over: Partial<Ports>): readonly string[] {
-    const send = (to: number) => ({ kind: 'send', message: up, to: setOf([to]) }) as const
-    const step: AnyMachine['step'] = (_, state: CounterState, input: Input) =>
-      input.kind === 'message'
-        ? { state: { ...state, count: state.count + stored }, effects: [send(2), { kind: 'emit', signal: look }] }
-        : { state: { ...state, count: state.count + 1 }, effects: input.kind === 'signal' ? [send(3)] : [] }
-    const { host, log } = bench(over, undefined, { ...counter, step })
-    host.sendBefore('Look')
-    host.start()
-    log.length = 0
-    host.deliver(2, up)
-    return log
-  }
-  test('leaves at once, and later messages leave only after the save', () => {
-    expect(logOf(0, { record: undefined })).toEqual(['send Up to 2', 'save 2', 'observe', 'send Up to 3'])
-  })
-  test('waits if a durable field has changed before it', () => {
-    expect(logOf(10, { record: undefined })).toEqual(['save 12', 'observe', 'send Up to 2', 'send Up to 3'])
-  })
-  test('waits for the line of the trace', () => {
-    expect(logOf(0, {})).toEqual(['record', 'save 2', 'observe', 'send Up to 2', 'send Up to 3'])
-  })
-})
-
 describe('a step', () => {
   test('is recorded, saved and observed before its effects are performed in order', () => {
     const { host, log } = bench()
@@ -211,11 +185,15 @@ describe('a timer', () => {
 
 describe('a node halts', () => {
   test('at a runtime error in the spec, and then saves, sends and processes nothing', () => {
-    const { host, log, halts } = bench()
+    const { host, log, halts, lines } = bench()
     host.start()
     log.length = 0
     host.deliver(2, bad)
-    expect(log).toEqual([])
+    expect(log).toEqual(['record'])
+    expect(JSON.parse(lines.at(-1)).input).toMatchObject({
+      error: 'counter.mu:1:1: bad',
+      fatal: { kind: 'message', from: 2 },
+    })
     expect(halts.map(why => why.message)).toEqual(['counter.mu:1:1: bad'])
     expect(host.halted()).toBe(halts[0])
     host.deliver(2, up)

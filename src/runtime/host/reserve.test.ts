@@ -187,10 +187,11 @@ describe.runIf(canMount && process.geteuid?.() === 0).each([
       false,
     ])
     save(stateOf(3, large))
-    checkDisk()
+    expect(checkDisk()).toBe(false)
     expect([disk.isFull(), disk.isComplete(), disk.hasSpaceFor(100)]).toEqual([true, false, false])
     free()
-    checkDisk()
+    expect(checkDisk()).toBe(true)
+    save(stateOf(3, large))
     expect([disk.isFull(), disk.isComplete()]).toEqual([false, true])
     expect(valuesIn(realFiles, folder)).toEqual([3, large.value])
   })

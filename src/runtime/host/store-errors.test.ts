@@ -75,14 +75,14 @@ test('a node whose reserve is damaged keeps its state file, and warns once', () 
   expect(onDamage.mock.calls).toEqual([[expect.stringContaining('while the disk was full may be lost')]])
 })
 
-test('after a failed save nothing more is written, even if the disk recovers', () => {
+test('a failed save may be tried again', () => {
   const { open } = stored()
   const write = vi.fn(realFiles.write)
   const store = open({ files: { ...realFiles, write } })
   write.mockImplementationOnce(failing('EIO'))
-  for (const count of [8, 9]) expect(() => store.save([{ count }] as never)).toThrow('the state cannot be saved: EIO')
-  expect(store.checkDisk).toThrow('EIO')
-  expect(open().kept.state).toMatchObject([{ count: 7 }])
+  expect(() => store.save([{ count: 8 }] as never)).toThrow('the state cannot be saved: EIO')
+  store.save([{ count: 9 }] as never)
+  expect(open().kept.state).toMatchObject([{ count: 9 }])
 })
 
 test('a disk is full without inodes or quota, but not for lack of a limit', () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { random } from '../../core/random.ts'
 import { createDisk } from '../../simulate/cluster/disk.ts'
+import { runNow } from '../host/file-work.ts'
 import { activeRecordFile } from './active-record.ts'
 
 test('the list of active resources survives a restart while the disk is full', () => {
@@ -8,7 +9,7 @@ test('the list of active resources survives a restart while the disk is full', (
   const disk = createDisk(random(1), () => 0, { full: () => full, fsyncFails: () => false })
   const open = () => {
     const file = activeRecordFile(disk, '/state/active-resources.json')
-    return { ...file, list: file.load() }
+    return { save: list => runNow(disk, file.save(list)), list: file.load() }
   }
   open().save(['first'])
   full = true

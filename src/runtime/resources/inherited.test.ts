@@ -5,6 +5,7 @@ import type { Operation } from './agents/operation.ts'
 import type { ResourceContext } from './context.ts'
 import { inheritance } from './inherited.ts'
 import { cib, clusterIn, job, meta, trial } from './testing/cib.ts'
+import { promptWriter } from './testing/writer.ts'
 
 const withAddress = (ip: string) => clusterIn(cib(trial('web', meta({ ip }, 'instance_attributes'))))
 const [first, second] = [withAddress('1'), withAddress('2')]
@@ -24,6 +25,7 @@ function daemon(disk: { text?: string }, cluster = first) {
     cluster: () => cluster,
     here: () => 0,
     log: () => {},
+    writer: promptWriter(files),
     sendSignal: (signal: Inherited) => inputs.push(signal),
     system: { files, bootId: () => 'boot', clock: { after: () => () => {} } },
   } as unknown as ResourceContext)

@@ -155,6 +155,7 @@ describe('an order', () => {
     const { resources, inputs, controller } = stage()
     controller.quorate = true
     const answer = resources.ask(confirm)
+    controller.phase = 'Waiting'
     await vi.advanceTimersByTimeAsync(2 * 17_600 + 14_999)
     expect(inputs.map(one => one.kind)).toEqual(['Ask'])
     await vi.advanceTimersByTimeAsync(1)

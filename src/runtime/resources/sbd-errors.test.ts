@@ -4,11 +4,16 @@ import { realFiles } from '../host/files.ts'
 import { failing, replaceCalls, scratchFolder } from '../testing/disk.ts'
 import { sbdRuns } from './agents/sbd.ts'
 import { sbdNodes } from './sbd-nodes.ts'
+import { promptWriter } from './testing/writer.ts'
 
 test('a list that cannot be updated is removed, so that a restart does not rely on an sbd that has stopped', () => {
   const folder = scratchFolder()
   const [write, log] = [vi.fn(realFiles.write), vi.fn()]
-  const context = { system: { files: { ...realFiles, write }, clock: { soon: vi.fn() } }, log }
+  const context = {
+    system: { files: realFiles, clock: { soon: vi.fn() } },
+    log,
+    writer: promptWriter({ ...realFiles, write }),
+  }
   const start = () => sbdNodes(folder, context as never, { members: () => [1, 2], setOwn: vi.fn() })
   const running = start()
   const announce = (...ids: number[]) =>

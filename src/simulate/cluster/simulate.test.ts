@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { random } from '../../core/random.ts'
-import { replaceFile } from '../../runtime/host/files.ts'
+import { replaceFile } from '../../runtime/host/file-work.ts'
 import { createDisk } from './disk.ts'
 import { type Run, runSchedule } from './run.ts'
 import {

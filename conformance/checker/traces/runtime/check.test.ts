@@ -21,9 +21,9 @@ const { machineOf } = await specsOf('machine Executor {\n durable { n: int = 0 }
 const opened = { header: { observed: true }, node: { stack: { machines: [machineOf('Executor')] } } }
 const timer = rec({ kind: 'tick' })
 
-function firstFault(steps: readonly Step[]): Fault | undefined {
+function firstFault(steps: readonly Step[], saves?: string): Fault | undefined {
   const tally = { timers: 0, saves: 0, sends: 0, agents: 0, dropped: 0, pauses: 0, longestPause: 0 }
-  const { check } = runtimeChecker(opened as unknown as Opened, 0, tally)
+  const { check } = runtimeChecker({ ...opened, header: { observed: true, saves } } as unknown as Opened, 0, tally)
   let state = { n: 0, armed: setOf([timer]) }
   const faults = steps.map(
     ({ time = 0, seen, input = { kind: 'message' }, effects = [], signals = [], isDurable }, index) => {
@@ -130,4 +130,24 @@ test.each(broken)('the rule %s reports "%s"', (rule, why, steps) => {
 
 test('every rule has a failing case, except the one that needs the traces of two nodes', () => {
   expect(Object.keys(rules).filter(rule => !broken.some(([one]) => one === rule))).toEqual(['received'])
+})
+
+const begins: Step = { seen: [{ kind: 'saveBegan' }] }
+const asks: Step = { ...changes, signals: [{ kind: 'AwaitSave', owner: 'Executor', number: 1 }] }
+const told = (stored: boolean): Step => ({
+  input: { kind: 'signal', signal: { kind: 'SaveEnded', owner: 'Executor', number: 1, stored } },
+})
+
+test.each([
+  ['awaited', undefined, [asks, { ...begins, ...sends }, { seen: [send(2), save] }, told(true)]],
+  ['awaited', undefined, [asks, begins, { seen: [{ kind: 'saveFailed' }] }, told(false)]],
+  ['awaited', 'savedFirst', [asks, begins, told(true)]],
+  ['awaited', 'savedFirst', [changes, { ...begins, ...asks }, { seen: [save, { kind: 'saveBegan' }] }, told(true)]],
+  ['awaited', 'saved', [changes, {}]],
+  ['beforeSends', undefined, [changes, { ...begins, ...sends }, {}, { seen: [save, send(2)] }]],
+  ['beforeSends', undefined, [{ seen: [{ kind: 'unsaved' }] }, { seen: [save, send(2)] }, {}]],
+  ['beforeSends', 'savedFirst', [changes, { ...begins, ...sends }, { seen: [send(2)] }]],
+  ['beforeSends', 'sent', [changes, { ...begins, ...sends }, { seen: [save] }]],
+])('saves in the background, %s: case %# breaks the rule %s', (saves, rule, steps) => {
+  expect(firstFault(steps, saves)?.rule).toBe(rule)
 })

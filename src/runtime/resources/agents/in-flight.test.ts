@@ -1,9 +1,12 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readdirSync, writeFileSync } from 'node:fs'
+import { readdirSync, statSync, writeFileSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
 import { openInFlight } from './in-flight.ts'
 import { agent, bench, operation } from './testing/operations.ts'
+
+const patience = { timeout: 60_000 }
+const isRecorded = folder => readdirSync(folder).some(name => statSync(`${folder}/${name}`).size > 0)
 
 test('a probe waits for the start that an earlier incarnation began, and other resources do not', async () => {
   const { folder, script } = bench()
@@ -14,13 +17,13 @@ test('a probe waits for the start that an earlier incarnation began, and other r
   )
   const earlier = bench(options).executor
   void earlier.run(operation('start'))
-  await earlier.run(operation('monitor', { resource: 'other' }))
+  await expect.poll(() => isRecorded(options.inFlight), patience).toBe(true)
   const { executor } = bench(options)
   const probe = executor.run(operation('monitor'))
   expect((await executor.run(operation('monitor', { resource: 'other' }))).code).toBe(7)
   writeFileSync(`${folder}/go`, '')
   expect((await probe).code).toBe(0)
-  expect(readdirSync(options.inFlight)).toEqual([])
+  await expect.poll(() => readdirSync(options.inFlight), patience).toEqual([])
 })
 
 test('an orphan is killed at its timeout, and another process with its pid is not', async () => {
@@ -35,6 +38,7 @@ test('an orphan is killed at its timeout, and another process with its pid is no
   const { orphans, record } = openInFlight(folder, expect.unreachable)
   expect([orphans, readdirSync(folder)]).toEqual([[], []])
   record(child.pid as number, 'web', 'start', 0)
+  await expect.poll(() => isRecorded(folder), patience).toBe(true)
   expect(openInFlight(folder, expect.unreachable).orphans).toMatchObject([{ resource: 'web', left: 0 }])
   expect(await once(child, 'exit')).toEqual([null, 'SIGKILL'])
 })

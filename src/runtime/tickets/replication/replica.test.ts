@@ -23,6 +23,7 @@ const local = (value: string): LocalValue[] => [{ resource: 'a', name: 'ip', val
 function replicaOf(root: Element, values: readonly LocalValue[], all = values): Replica {
   let take: ((signal: object) => void) | undefined
   const host = {
+    disk: { whenSaved: then => then(true) },
     serve: (services: readonly { readonly handlerFor: (kind: string) => (signal: object) => void }[]): void => {
       take = services[0]?.handlerFor('Decided')
     },
