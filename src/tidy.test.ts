@@ -248,6 +248,7 @@ describe('tidy', () => {
       'src/runtime/pacemaker-tools/wrapper.ts',
       'src/runtime/resources/agents/fence-muster.ts',
       'src/runtime/resources/agents/fence-null.ts',
+      'src/runtime/resources/planning/thread.ts',
       'src/api/runtime.ts',
       'src/client/index.ts',
       'src/core/index.ts',

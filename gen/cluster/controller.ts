@@ -1155,14 +1155,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:216 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(288, probes)
-  state.survived = x.wrote(289, sameBoot)
+  state.inherited = x.wrote(287, probes)
+  state.survived = x.wrote(288, sameBoot)
 }
 
 /** spec/cluster/controller.mu:220 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(290, alter(state.replica, { cluster }))
+  state.replica = x.wrote(289, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1172,16 +1172,16 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
   suspend(x)
-  state.companions = x.wrote(291, intersect(state.companions, along))
-  state.members = x.wrote(292, emptySet<NodeId>())
+  state.companions = x.wrote(290, intersect(state.companions, along))
+  state.members = x.wrote(291, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:31 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(293, installed)
-  state.members = x.wrote(294, all)
+  state.ring = x.wrote(292, installed)
+  state.members = x.wrote(293, all)
 }
 
 /**
@@ -1192,7 +1192,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    295,
+    294,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1200,7 +1200,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(296, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(295, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1208,16 +1208,16 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu:58 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(297, !established)) {
-    state.seen = x.wrote(298, emptyMap<NodeId, number>())
+  if (x.asked(296, !established)) {
+    state.seen = x.wrote(297, emptyMap<NodeId, number>())
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu:62 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(299, true)
-  state.mayHaveForgotten = x.wrote(300, true)
+  state.resetUnproven = x.wrote(298, true)
+  state.mayHaveForgotten = x.wrote(299, true)
 }
 
 /** spec/cluster/controller/status-exchange.mu:67 */
@@ -1228,9 +1228,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:148 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(301, now !== state.quorate)) return x.refuse(301) // the value is unchanged
-  state.quorate = x.wrote(302, now)
-  if (x.asked(303, has(keysOf(state.reports), self))) {
+  if (!x.asked(300, now !== state.quorate)) return x.refuse(300) // the value is unchanged
+  state.quorate = x.wrote(301, now)
+  if (x.asked(302, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -1240,20 +1240,20 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    304,
+    303,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:216:18'),
-  )) return x.refuse(304)
+  )) return x.refuse(303)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster/controller/sightings.mu:36 */
+/** spec/cluster/controller/sightings.mu:38 */
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(305, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(305)
-  state.unsavedSighting = x.wrote(306, null)
-  if (!x.asked(307, state.reportAwaitsSave)) return x.refuse(307) // no report has waited for it
-  state.reportAwaitsSave = x.wrote(308, false)
+  if (!x.asked(304, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(304)
+  state.unsavedSighting = x.wrote(305, null)
+  if (!x.asked(306, state.reportAwaitsSave)) return x.refuse(306) // no report has waited for it
+  state.reportAwaitsSave = x.wrote(307, false)
   sendStatusReport(x)
 }
 
@@ -1266,12 +1266,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(309, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(310, put(state.reports, from2, report))
-        if (x.asked(311, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(308, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(309, put(state.reports, from2, report))
+        if (x.asked(310, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(312, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(311, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1279,44 +1279,44 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(313, same(theirs2, state.ring))) {
-        state.carried = x.wrote(314, put(state.carried, from2, carryover))
+      if (x.asked(312, same(theirs2, state.ring))) {
+        state.carried = x.wrote(313, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(315, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(316, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(314, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(315, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs4, report: report2 } = msg
-      if (x.asked(317, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(318, put(state.roleReports, from2, report2))
+      if (x.asked(316, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(317, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs5, able } = msg
-      if (x.asked(319, same(theirs5, state.ring))) {
+      if (x.asked(318, same(theirs5, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs6, resources } = msg
-      if (x.asked(320, same(theirs6, state.ring))) {
-        state.doubts = x.wrote(321, union(state.doubts, resources))
+      if (x.asked(319, same(theirs6, state.ring))) {
+        state.doubts = x.wrote(320, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(322, has(keysOf(state.reports), from2))) {
+      if (x.asked(321, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          323,
+          322,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '239:53'), { quorate: now })),
         )
         break matched
@@ -1324,9 +1324,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(324, has(keysOf(state.reports), from2))) {
+      if (x.asked(323, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          325,
+          324,
           put(
             state.reports,
             from2,
@@ -1340,9 +1340,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(326, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(325, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          327,
+          326,
           put(
             state.reports,
             from2,
@@ -1359,9 +1359,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(328, has(state.roleReports, from2) && node !== from2)) {
+        if (x.asked(327, has(state.roleReports, from2) && node !== from2)) {
           state.roleReports = x.wrote(
-            329,
+            328,
             put(
               state.roleReports,
               from2,
@@ -1371,23 +1371,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             ),
           )
         }
-        if (x.asked(330, from2 === self)) {
-          state.fenced = x.wrote(331, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(329, from2 === self)) {
+          state.fenced = x.wrote(330, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs7, node: node2 } = msg
-      if (x.asked(332, same(theirs7, state.ring))) {
+      if (x.asked(331, same(theirs7, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs8, fencer } = msg
-      if (x.asked(333, same(theirs8, state.ring))) {
-        if (x.asked(334, fencer === self)) {
+      if (x.asked(332, same(theirs8, state.ring))) {
+        if (x.asked(333, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1395,7 +1395,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(335, has(keysOf(state.reports), from2))) {
+      if (x.asked(334, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1426,29 +1426,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(336, done2)) {
+      if (x.asked(335, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(337, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(338, true)
+      if (x.asked(336, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(337, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(339, done3)) {
+      if (x.asked(338, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(340, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(341, true)
+      if (x.asked(339, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(340, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1460,9 +1460,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(342, has(keysOf(state.reports), from2))) {
+      if (x.asked(341, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          343,
+          342,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '278:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1471,15 +1471,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(344, same(theirs, state.ring))) {
+      if (x.asked(343, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(345, same(theirs2, state.ring))) {
-        if (x.asked(346, fencer === self)) {
+      if (x.asked(344, same(theirs2, state.ring))) {
+        if (x.asked(345, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1487,7 +1487,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(347, has(keysOf(state.reports), from2))) {
+      if (x.asked(346, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1495,16 +1495,16 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        348,
+        347,
         size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
           isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(349, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(348, emptyMap<string, SortedSet<NodeId>>())
       }
       takeBackDates(x, now2)
       state.replica = x.wrote(
-        350,
+        349,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1513,14 +1513,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(351, same(theirs3, state.ring))) {
+      if (x.asked(350, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(352, same(theirs4, state.ring))) {
+      if (x.asked(351, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1531,7 +1531,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(353, same(theirs5, state.ring))) {
+      if (x.asked(352, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1544,8 +1544,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(354, false)
-      state.fresh = x.wrote(355, false)
+      state.waits = x.wrote(353, false)
+      state.fresh = x.wrote(354, false)
       break matched
     }
     {
@@ -1564,12 +1564,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    356,
+    355,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(356)
-  state.own = x.wrote(357, afterResult(x, state.own, job, ending))
+  )) return x.refuse(355)
+  state.own = x.wrote(356, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1579,32 +1579,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(358, done2 && action !== 'on')) {
-    state.fenced = x.wrote(359, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(357, done2 && action !== 'on')) {
+    state.fenced = x.wrote(358, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(360, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(359, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(361, has(state.rebooting, node) && has(state.members, node))) return x.refuse(361)
+  if (!x.asked(360, has(state.rebooting, node) && has(state.members, node))) return x.refuse(360)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(362, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(361, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(363, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(362, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1612,7 +1612,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
  * (spec/cluster/controller.mu:326)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(364, sendsTicks(x))) return x.refuse(364) // another member keeps the time
+  if (!x.asked(363, sendsTicks(x))) return x.refuse(363) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1636,7 +1636,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(365, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(364, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1647,7 +1647,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(366, !has(online(x), node2))) {
+      if (x.asked(365, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1659,14 +1659,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(367, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(366, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(368, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(367, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1686,7 +1686,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(369, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(368, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1694,16 +1694,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:87 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(370, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(369, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    371,
+    370,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(372, state.phase === 'Acting')) {
+  if (x.asked(371, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1711,18 +1711,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:93 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(373, !same(written, state.attributes))) return x.refuse(373) // nothing has changed
+  if (!x.asked(372, !same(written, state.attributes))) return x.refuse(372) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(374, written)
+  state.attributes = x.wrote(373, written)
   // the first transition on this ring will use them
-  if (!x.asked(375, state.phase === 'Acting')) return x.refuse(375)
+  if (!x.asked(374, state.phase === 'Acting')) return x.refuse(374)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(376, completing)
+  state.restarting = x.wrote(375, completing)
   afterEvent(x)
 }
 
@@ -1741,7 +1741,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    377,
+    376,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1763,9 +1763,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(378, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(377, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(379, true)
+  state.held = x.wrote(378, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1776,13 +1776,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(380, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(380)
+  if (!x.asked(379, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(379)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:62:13')
-  if (x.asked(381, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(380, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    382,
+    381,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1798,7 +1798,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      383,
+      382,
       hostOf(
         valueAt(
           state.steps,
@@ -1811,7 +1811,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(384, true)
+  state.held = x.wrote(383, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1822,11 +1822,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    385,
+    384,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    386,
+    385,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1850,19 +1850,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(387, state.held || !same(without2, state.unheard))) return x.refuse(387)
-  if (x.asked(388, !same(without2, state.unheard))) {
+  if (!x.asked(386, state.held || !same(without2, state.unheard))) return x.refuse(386)
+  if (x.asked(387, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(389, false)
-  state.unheard = x.wrote(390, without2)
+  state.held = x.wrote(388, false)
+  state.unheard = x.wrote(389, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:19 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(391, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(391) // the request is not a shutdown
+  if (!x.asked(390, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(390) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
@@ -1875,7 +1875,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(392, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(391, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1888,7 +1888,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:49)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(393, id === shutdownBarrierId)) return x.refuse(393) // the answer is for the runtime
+  if (!x.asked(392, id === shutdownBarrierId)) return x.refuse(392) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1896,7 +1896,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:77 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(394, state.phase === 'Acting')) {
+  if (x.asked(393, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1905,12 +1905,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(395, state.phase === 'Acting' && self === senior(x))) return x.refuse(395)
+  if (!x.asked(394, state.phase === 'Acting' && self === senior(x))) return x.refuse(394)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    396,
+    395,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1919,15 +1919,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(397, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(396, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    398,
+    397,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(398)
+  )) return x.refuse(397)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1958,16 +1958,16 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(399, state.phase === 'Acting')) return x.refuse(399) // a new ring gets a transition anyway
+  if (!x.asked(398, state.phase === 'Acting')) return x.refuse(398) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu:30 */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(400, size(instances) !== 0)) return x.refuse(400) // nothing was left active
+  if (!x.asked(399, size(instances) !== 0)) return x.refuse(399) // nothing was left active
   state.roles = x.wrote(
-    401,
+    400,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -1975,7 +1975,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu:48 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(402, state.dissenter !== null)) {
+  if (x.asked(401, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -1983,10 +1983,10 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/transition.mu:32 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  if (x.asked(403, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+  if (x.asked(402, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
     reportDroppedRoles(x)
   }
-  state.ringProtocol = x.wrote(404, protocol)
+  state.ringProtocol = x.wrote(403, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:37 */
@@ -2027,13 +2027,10 @@ function sendStatusReport(x: ControllerWork): void {
   if (x.asked(17, state.since === 0 && size(state.members) > 1)) {
     state.since = x.wrote(18, state.ring.seq)
   }
-  state.seen = x.wrote(
-    19,
-    merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
-  )
+  recordMembers(x)
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      20,
+      19,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
@@ -2048,22 +2045,22 @@ function sendStatusReport(x: ControllerWork): void {
       }),
     )
   }
-  state.roles = x.wrote(21, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
-  state.fenced = x.wrote(22, emptySet<NodeId>())
+  state.roles = x.wrote(20, dropKeys(state.roles, without(state.fenced, setOf<NodeId>([self]))))
+  state.fenced = x.wrote(21, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:89:74')) &&
+      ([n, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:89:74')) &&
         tracksSurvivors(x)
-    ).map(([n2, h2]) => n2),
+    ).map(([n, h2]) => n),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:93:13').peer !== null
+      ([n2, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:93:13').peer !== null
     ).map(
-      ([n3, h3]) => [
-        n3,
-        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:91:20'), get(state.asOf, n3) ?? 0),
+      ([n2, h3]) => [
+        n2,
+        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:91:20'), get(state.asOf, n2) ?? 0),
       ] as const
     ),
   )
@@ -2080,7 +2077,7 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(23, size(state.doubted) !== 0)) {
+  if (x.asked(22, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -2102,9 +2099,9 @@ function sendStatusReport(x: ControllerWork): void {
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(24, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(25, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(26, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(23, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(24, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(25, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -2121,7 +2118,7 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      27,
+      26,
       put(
         state.reports,
         n,
@@ -2133,12 +2130,12 @@ function admitSurvivors(x: ControllerWork): void {
         }),
       ),
     )
-    if (x.asked(28, n === self)) {
-      state.own = x.wrote(29, withProbeFirst(asSurvivor(state.own), true))
+    if (x.asked(27, n === self)) {
+      state.own = x.wrote(28, withProbeFirst(asSurvivor(state.own), true))
     }
     for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:134:18').unprobed.items) {
       state.reports = x.wrote(
-        30,
+        29,
         put(
           state.reports,
           n,
@@ -2150,14 +2147,14 @@ function admitSurvivors(x: ControllerWork): void {
           }),
         ),
       )
-      if (x.asked(31, n === self)) {
-        state.inherited = x.wrote(32, dropKeys(state.inherited, setOf<Job>([job])))
-        state.own = x.wrote(33, withPendingOperation(state.own, job))
+      if (x.asked(30, n === self)) {
+        state.inherited = x.wrote(31, dropKeys(state.inherited, setOf<Job>([job])))
+        state.own = x.wrote(32, withPendingOperation(state.own, job))
         x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
       }
     }
     state.reports = x.wrote(
-      34,
+      33,
       put(
         state.reports,
         n,
@@ -2175,13 +2172,13 @@ function admitSurvivors(x: ControllerWork): void {
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(35, 'Acting')
-  if (x.asked(36, tracksSurvivors(x))) {
+  x.become(34, 'Acting')
+  if (x.asked(35, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(37, has(state.members, n))) {
+    if (x.asked(36, has(state.members, n))) {
       const node = asOnline(
         itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:161:29'),
         valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:161:43').own,
@@ -2198,7 +2195,7 @@ function buildStatus(x: ControllerWork): void {
       })
     } else {
       state.seen = x.wrote(
-        38,
+        37,
         put(
           state.seen,
           n,
@@ -2226,10 +2223,10 @@ function buildStatus(x: ControllerWork): void {
       })
     }
   }
-  state.asOf = x.wrote(39, state.seen)
-  state.doubted = x.wrote(40, state.doubts)
-  state.memory = x.wrote(41, rememberDoubts(state.memory, cib, state.doubts, state.members))
-  state.doubts = x.wrote(42, emptySet<string>())
+  state.asOf = x.wrote(38, state.seen)
+  state.doubted = x.wrote(39, state.doubts)
+  state.memory = x.wrote(40, rememberDoubts(state.memory, cib, state.doubts, state.members))
+  state.doubts = x.wrote(41, emptySet<string>())
   cib = alter(cib, {
     now: maxOf(
       pairs(state.reports).filter(([n2, r3]) => keepsTime(x, n2)),
@@ -2246,21 +2243,21 @@ function buildStatus(x: ControllerWork): void {
     ),
   })
   state.replica = x.wrote(
-    43,
+    42,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   mergeRoles(x)
   state.waits = x.wrote(
-    44,
+    43,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(45, state.waits)) {
+  if (x.asked(44, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(46, false)
+    state.fresh = x.wrote(45, false)
   }
   state.reports = x.wrote(
-    47,
+    46,
     mapValues(state.reports, (r6, n3) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n3))),
   )
   adoptCarryover(x)
@@ -2275,40 +2272,46 @@ function buildStatus(x: ControllerWork): void {
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    48,
+    47,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(49, quorum(x))) {
+  if (x.asked(48, quorum(x))) {
     state.replica = x.wrote(
-      50,
+      49,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
-    state.hadQuorum = x.wrote(51, true)
-    state.neverQuorate = x.wrote(52, emptySet<NodeId>())
+    state.hadQuorum = x.wrote(50, true)
+    state.neverQuorate = x.wrote(51, emptySet<NodeId>())
   }
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
 }
 
-/** Sends the status report, or has it wait for the save. (spec/cluster/controller/sightings.mu:22) */
+/** spec/cluster/controller/sightings.mu:21 */
+function recordMembers(x: ControllerWork): void {
+  const { state } = x
+  state.seen = x.wrote(
+    52,
+    merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
+  )
+}
+
+/** Sends the status report, or has it wait for the save. (spec/cluster/controller/sightings.mu:24) */
 function reportWhenSaved(x: ControllerWork): void {
   const { config, state } = x
   if (x.asked(53, config.awaitsSaves && !subset(state.members, state.companions))) {
-    state.seen = x.wrote(
-      54,
-      merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
-    )
-    state.companions = x.wrote(55, state.members)
-    state.unsavedSighting = x.wrote(56, state.ring.seq)
+    recordMembers(x)
+    state.companions = x.wrote(54, state.members)
+    state.unsavedSighting = x.wrote(55, state.ring.seq)
     x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Controller', number: state.ring.seq }))
   }
-  if (x.asked(57, state.unsavedSighting !== null && !subset(ringNodesOf(state.replica.cluster), state.members))) {
-    state.reportAwaitsSave = x.wrote(58, true)
+  if (x.asked(56, state.unsavedSighting !== null && !subset(ringNodesOf(state.replica.cluster), state.members))) {
+    state.reportAwaitsSave = x.wrote(57, true)
   } else {
     sendStatusReport(x)
   }
@@ -2318,7 +2321,7 @@ function reportWhenSaved(x: ControllerWork): void {
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    59,
+    58,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -2342,9 +2345,9 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(60, has(keysOf(state.reports), from2))) {
+    if (x.asked(59, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        61,
+        60,
         put(
           state.reports,
           from2,
@@ -2373,19 +2376,19 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
     finish(x, mine)
-    if (x.asked(62, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
+    if (x.asked(61, size(mine) !== 0 && !failed(job, ending) || isKnownFailure)) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:44:53')))
     }
-    if (x.asked(63, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(62, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(64, from2 === self)) {
-        state.own = x.wrote(65, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(63, from2 === self)) {
+        state.own = x.wrote(64, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
-    if (x.asked(66, job.task === taskPromote && failed(job, ending))) {
+    if (x.asked(65, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    if (!x.asked(67, !isKnownFailure)) return // the plan has allowed for this result
+    if (!x.asked(66, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
   }
 }
@@ -2410,7 +2413,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
     state.lasting = x.wrote(
-      68,
+      67,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -2421,17 +2424,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(69, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(68, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    70,
+    69,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(71, !state.stale)) {
-    state.doubted = x.wrote(72, without(state.doubted, names))
+  if (x.asked(70, !state.stale)) {
+    state.doubted = x.wrote(71, without(state.doubted, names))
   }
 }
 
@@ -2441,12 +2444,12 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(73, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(74, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(72, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(73, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:80:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    75,
+    74,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -2460,19 +2463,19 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
       }),
     }),
   )
-  state.roles = x.wrote(76, dropKeys(state.roles, setOf<NodeId>([node])))
+  state.roles = x.wrote(75, dropKeys(state.roles, setOf<NodeId>([node])))
   unlock(
     x,
     setOf<string>(pairs(state.locks).filter(([name2, lock]) => lock.node === node).map(([name2, lock]) => name2)),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(77, alive || size(over) === 0)) {
+  if (x.asked(76, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(78, node === self)) {
+  if (x.asked(77, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -2483,7 +2486,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    79,
+    78,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:103:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -2498,20 +2501,20 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(80, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(79, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(81, node === self)) {
-    state.own = x.wrote(82, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(80, node === self)) {
+    state.own = x.wrote(81, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(83, node === self)) {
+  if (x.asked(82, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -2519,11 +2522,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(84, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(83, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    85,
+    84,
     put(
       state.reports,
       fencer,
@@ -2567,12 +2570,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(86, has(nodes, self))) {
-    state.own = x.wrote(87, afterCleanup(state.own, cleanup, names))
+  if (x.asked(85, has(nodes, self))) {
+    state.own = x.wrote(86, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(88, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(87, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2597,9 +2600,9 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(89, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(88, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    90,
+    89,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2616,8 +2619,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(91, state.phase === 'Acting')) return // the configuration changes only while the controller acts
-  state.roles = x.wrote(92, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
+  if (!x.asked(90, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  state.roles = x.wrote(91, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
     x,
@@ -2630,7 +2633,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        93,
+        92,
         put(
           state.reports,
           n,
@@ -2660,8 +2663,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(94, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(95, withStoppedInDoubt(state.own, names))
+  if (!x.asked(93, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(94, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2673,8 +2676,8 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(96, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(97, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(95, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(96, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2684,7 +2687,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      98,
+      97,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:165:58').name),
     )) {
@@ -2704,7 +2707,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:167:9',
         ),
       })
-    } else if (x.asked(99, has(keysOf(state.reports), n))) {
+    } else if (x.asked(98, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -2719,9 +2722,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(100, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(99, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      101,
+      100,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
@@ -2731,11 +2734,11 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         ),
       ),
     )
-    state.index = x.wrote(102, indexOf(state.steps))
+    state.index = x.wrote(101, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.pausedPromotions = x.wrote(103, emptyMap<string, SortedSet<NodeId>>())
-  state.replica = x.wrote(104, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  state.pausedPromotions = x.wrote(102, emptyMap<string, SortedSet<NodeId>>())
+  state.replica = x.wrote(103, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
 }
 
 /**
@@ -2746,13 +2749,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(105, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(104, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    106,
+    105,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(107, true)
+  state.held = x.wrote(106, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -2773,7 +2776,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:41) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(108, has(state.remotes, host))) {
+  if (x.asked(107, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:42:54'),
@@ -2790,14 +2793,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(109, node === self)) {
+    if (x.asked(108, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(110, node === self)) return // another node shuts down
-    state.own = x.wrote(111, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(109, node === self)) return // another node shuts down
+    state.own = x.wrote(110, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:33:9'))
   }
 }
@@ -2805,7 +2808,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/time.mu:51 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(112, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
+  if (!x.asked(111, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -2820,11 +2823,11 @@ function sendCarryover(x: ControllerWork): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(113, adopted.time)
-  state.locks = x.wrote(114, adopted.locks)
-  state.carried = x.wrote(115, emptyMap<NodeId, Carryover>())
+  state.time = x.wrote(112, adopted.time)
+  state.locks = x.wrote(113, adopted.locks)
+  state.carried = x.wrote(114, emptyMap<NodeId, Carryover>())
   state.replica = x.wrote(
-    116,
+    115,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
     }),
@@ -2836,15 +2839,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(117, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(118, calendarOf(cib) !== null)
+  if (!x.asked(116, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(117, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu:74 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(119, self === senior(x))) {
+  if (x.asked(118, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -2856,11 +2859,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(120, now)
-  state.awaitingTime = x.wrote(121, false)
-  state.locks = x.wrote(122, datedAt(state.locks, now.utc))
+  state.time = x.wrote(119, now)
+  state.awaitingTime = x.wrote(120, false)
+  state.locks = x.wrote(121, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(123, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(122, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -2869,9 +2872,9 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(124, keepsTime(x, node))) {
+  if (x.asked(123, keepsTime(x, node))) {
     state.replica = x.wrote(
-      125,
+      124,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(now, ending.at) }),
@@ -2880,10 +2883,10 @@ function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): vo
     )
   }
   // the result has kept its date
-  if (!x.asked(126, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  if (!x.asked(125, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:122:31'))
   state.postdated = x.wrote(
-    127,
+    126,
     put(
       state.postdated,
       node,
@@ -2908,10 +2911,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:131:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(128, corrected < date)) {
+      if (x.asked(127, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          129,
+          128,
           put(
             state.postdated,
             node,
@@ -2930,8 +2933,8 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu:145 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(130, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(131, dropKeys(state.locks, names))
+  if (!x.asked(129, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(130, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
@@ -2941,7 +2944,7 @@ function unlock(x: ControllerWork, names: SortedSet<string>): void {
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(132, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(131, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -2960,11 +2963,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(133, true)
+      state.partial = x.wrote(132, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        134,
+        133,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, promotionPause),
       )) {
         x.arm(
@@ -2985,10 +2988,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(135, false)
+  state.partial = x.wrote(134, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(136, has(state.armed, promotionPause) && !continues)) {
+  if (x.asked(135, has(state.armed, promotionPause) && !continues)) {
     x.cancel(promotionPause)
   }
   arrange(x, replans)
@@ -2999,7 +3002,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    137,
+    136,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -3012,7 +3015,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    138,
+    137,
     put(
       state.pausedPromotions,
       name2,
@@ -3024,7 +3027,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu:45 */
 function endPause(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(139, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(138, emptyMap<string, SortedSet<NodeId>>())
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
@@ -3056,8 +3059,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(140, isGated)) {
-    state.memory = x.wrote(141, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(139, isGated)) {
+    state.memory = x.wrote(140, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3066,7 +3069,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu:64) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(142, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(141, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3085,9 +3088,9 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(143, append(state.refusals, action))
+  state.refusals = x.wrote(142, append(state.refusals, action))
   state.steps = x.wrote(
-    144,
+    143,
     dropKeys(
       state.steps,
       only(
@@ -3096,7 +3099,7 @@ function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void
       ),
     ),
   )
-  state.index = x.wrote(145, indexOf(state.steps))
+  state.index = x.wrote(144, indexOf(state.steps))
   arrange(x, replansAtRefusal(state.steps))
 }
 
@@ -3105,7 +3108,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
   const { state } = x
   // the gate does not need to know
   if (!x.asked(
-    146,
+    145,
     state.ringProtocol >= gateProtocol && !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped,
   )) return
   x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
@@ -3118,7 +3121,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(147, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(146, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:88:20'),
@@ -3130,15 +3133,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu:36) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(148, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(147, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    149,
+    148,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(150, target !== node)) {
-    state.roles = x.wrote(151, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(149, target !== node)) {
+    state.roles = x.wrote(150, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3148,14 +3151,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: Ending): 
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
   // the result changes no role
   if (!x.asked(
-    152,
+    151,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:46:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    153,
+    152,
     setRecord(
       state.roles,
       node,
@@ -3174,10 +3177,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(154, history.class !== 'stonith')) {
+      if (x.asked(153, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          155,
+          154,
           setRecord(
             state.roles,
             n,
@@ -3200,7 +3203,7 @@ function reportRoles(x: ControllerWork): void {
   const { config, state } = x
   // there is nothing to report
   if (!x.asked(
-    156,
+    155,
     config.carriesRoles && state.ringProtocol >= rolesProtocol && (size(state.roles) !== 0 || state.mayHaveForgotten),
   )) return
   x.emit(Announce$({
@@ -3227,7 +3230,7 @@ function reportDroppedRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu:83 */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(157, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(156, state.ringProtocol >= rolesProtocol)) {
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
         state.members.items.map(n => [n, rolesOfMember(state.roleReports, n, state.doubted)] as const),
@@ -3249,18 +3252,18 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(158, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(157, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(159, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(158, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    160,
+    159,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(161, false)
+    state.mayHaveForgotten = x.wrote(160, false)
   }
-  state.roleReports = x.wrote(162, emptyMap<NodeId, RoleReport>())
+  state.roleReports = x.wrote(161, emptyMap<NodeId, RoleReport>())
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
 
@@ -3268,14 +3271,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(163, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(162, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(164, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(165, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(163, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(164, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3299,17 +3302,17 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(166, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(165, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(167, isFallback)) {
+  if (x.asked(166, isFallback)) {
     compared = put(compared, -1, DigestedStep$({ command: Passes$({ kind: 'Passes' }), after: emptySet<number>() }))
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    168,
+    167,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -3322,10 +3325,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu:36 */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(169, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(170, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(168, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(169, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      171,
+      170,
       put(
         state.expectedDigests,
         from2,
@@ -3333,7 +3336,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(172, from2)
+    state.dissenter = x.wrote(171, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, 1000)
@@ -3343,11 +3346,11 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:26) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(173, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(174, false)
+  if (x.asked(172, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(173, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(175, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(174, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -3356,15 +3359,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(176, true)
+    state.planFailed = x.wrote(175, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(177, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(176, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(178, false)
-    if (x.asked(179, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(177, false)
+    if (x.asked(178, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -3374,7 +3377,7 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu:46 */
 function reportIfUnableToPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(180, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(179, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
 }
@@ -3383,10 +3386,10 @@ function reportIfUnableToPlan(x: ControllerWork): void {
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    181,
+    180,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(182, state.phase === 'Acting')) {
+  if (x.asked(181, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -3395,19 +3398,19 @@ function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
-  state.exposed = x.wrote(183, size(state.doubted) !== 0)
+  state.exposed = x.wrote(182, size(state.doubted) !== 0)
   state.vacant = x.wrote(
-    184,
+    183,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
-  state.routes = x.wrote(185, emptyMap<number, Route>())
-  state.lasting = x.wrote(186, emptySet<number>())
-  state.delays = x.wrote(187, emptyMap<number, number>())
-  state.nextExpiry = x.wrote(188, null)
+  state.routes = x.wrote(184, emptyMap<number, Route>())
+  state.lasting = x.wrote(185, emptySet<number>())
+  state.delays = x.wrote(186, emptyMap<number, number>())
+  state.nextExpiry = x.wrote(187, null)
   rearrange(x, List.of<Replan>())
-  state.partial = x.wrote(189, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
+  state.partial = x.wrote(188, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
   state.barred = x.wrote(
-    190,
+    189,
     given(
       place(x),
       it =>
@@ -3428,9 +3431,9 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(191, true)
-  state.onlyNotified = x.wrote(192, false)
-  state.restarting = x.wrote(193, emptySet<number>())
+  state.stale = x.wrote(190, true)
+  state.onlyNotified = x.wrote(191, false)
+  state.restarting = x.wrote(192, emptySet<number>())
 }
 
 /**
@@ -3440,7 +3443,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    194,
+    193,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:49:28'),
@@ -3449,16 +3452,16 @@ function afterEvent(x: ControllerWork): void {
   )
   advance(x)
   if (x.asked(
-    195,
+    194,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(196, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(195, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(197, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(196, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3468,7 +3471,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(198, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(197, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -3480,34 +3483,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(199, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(198, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(200, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(201, state.stale)) {
+  if (!x.asked(199, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(200, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(202, !state.held)) return // satellites have yet to report
-  if (!x.asked(203, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(204, state.stale && !underWay(x))) {
+  if (!x.asked(201, !state.held)) return // satellites have yet to report
+  if (!x.asked(202, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(203, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(205, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(204, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(206, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(205, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:88:5')
     computeTransition(x)
   }
-  if (x.asked(207, state.stale)) {
-    state.due = x.wrote(208, emptySet<number>())
-    state.backlog = x.wrote(209, emptyMap<number, List<number>>())
+  if (x.asked(206, state.stale)) {
+    state.due = x.wrote(207, emptySet<number>())
+    state.backlog = x.wrote(208, emptyMap<number, List<number>>())
   }
-  if (!x.asked(210, !state.stale)) return // actions are in flight
+  if (!x.asked(209, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(211, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(210, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:96:5')
     for (const id of next.items) {
       admit(x, id)
@@ -3515,9 +3518,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(212, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(211, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(213, size(absent) >= size(state.members))) {
+    if (x.asked(212, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3545,9 +3548,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(214, emptySet<number>())
+  state.due = x.wrote(213, emptySet<number>())
   if (x.asked(
-    215,
+    214,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -3565,8 +3568,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(216, isFull(x, h))) {
-        state.backlog = x.wrote(217, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(215, isFull(x, h))) {
+        state.backlog = x.wrote(216, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3582,10 +3585,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:139:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:54'))
-  for (let turn = 0; x.asked(218, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(217, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:140:5')
     if (x.asked(
-      219,
+      218,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:10')) &&
         !valueAt(
           state.steps,
@@ -3598,7 +3601,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    220,
+    219,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -3610,21 +3613,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      221,
+      220,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(222, false)
+      state.onlyNotified = x.wrote(221, false)
     }
-    state.due = x.wrote(223, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(222, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      224,
+      223,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:155:39')),
     )
-    state.steps = x.wrote(225, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(224, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -3633,7 +3636,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:168)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(226, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(225, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:169:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -3669,10 +3672,10 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(227, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(228, requests)
-  if (x.asked(229, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(230, false)
+  if (!x.asked(226, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(227, requests)
+  if (x.asked(228, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(229, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -3682,13 +3685,13 @@ function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(231, planned === null)) {
+  if (x.asked(230, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(232, planned !== null)) return // a member cannot plan
+  if (!x.asked(231, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(233, planned.begins)) {
-      state.memory = x.wrote(234, input2.memory)
+    if (x.asked(232, planned.begins)) {
+      state.memory = x.wrote(233, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
       for (const s of planned.steps.values) {
@@ -3706,13 +3709,13 @@ function computeTransition(x: ControllerWork): void {
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
-  state.stale = x.wrote(235, false)
-  state.restarting = x.wrote(236, emptySet<number>())
-  state.refusals = x.wrote(237, List.of<RefusedAction>())
-  state.steps = x.wrote(238, planned)
-  state.index = x.wrote(239, indexOf(state.steps))
-  state.due = x.wrote(240, keysOf(state.steps))
-  state.backlog = x.wrote(241, emptyMap<number, List<number>>())
+  state.stale = x.wrote(234, false)
+  state.restarting = x.wrote(235, emptySet<number>())
+  state.refusals = x.wrote(236, List.of<RefusedAction>())
+  state.steps = x.wrote(237, planned)
+  state.index = x.wrote(238, indexOf(state.steps))
+  state.due = x.wrote(239, keysOf(state.steps))
+  state.backlog = x.wrote(240, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu:249 */
@@ -3720,33 +3723,33 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const { state } = x
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
-  state.doubted = x.wrote(242, plan.doubted)
-  state.exposed = x.wrote(243, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(244, routesOf(state.steps, work))
-  state.lasting = x.wrote(245, unabortable(state.steps, work))
+  state.doubted = x.wrote(241, plan.doubted)
+  state.exposed = x.wrote(242, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(243, routesOf(state.steps, work))
+  state.lasting = x.wrote(244, unabortable(state.steps, work))
   state.delays = x.wrote(
-    246,
+    245,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(247, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(248, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10'))) {
+    state.vacant = x.wrote(246, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
+    if (x.asked(247, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(249, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(248, put(state.vacant, ticket, result))
     }
-    if (x.asked(250, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:260:10') && !done2)) {
+    if (x.asked(249, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:260:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(251, plan.notifiesOnce)
-  state.locks = x.wrote(252, plan.locks)
-  if (x.asked(253, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(250, plan.notifiesOnce)
+  state.locks = x.wrote(251, plan.locks)
+  if (x.asked(252, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(254, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(253, nextExpiryIn(work))
   state.barred = x.wrote(
-    255,
+    254,
     given(
       place(x),
       it =>
@@ -3754,7 +3757,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(256, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(255, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -3773,26 +3776,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(257, admitted)) return // the gate has refused it
+  if (!x.asked(256, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:309:45').action
-  if (x.asked(258, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(259, dropKeys(state.locks, setOf<string>([job.name])))
+  if (x.asked(257, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(258, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(260, has(state.remotes, h))) {
+  if (x.asked(259, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(261, route !== null)) {
-    state.doubted = x.wrote(262, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(260, route !== null)) {
+    state.doubted = x.wrote(261, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(263, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(262, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        264,
+        263,
         put(
           state.reports,
           n,
@@ -3803,9 +3806,9 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
       )
     }
   }
-  if (!x.asked(265, h === place(x))) return // another node runs it
-  state.own = x.wrote(266, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(267, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(264, h === place(x))) return // another node runs it
+  state.own = x.wrote(265, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(266, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
@@ -3825,19 +3828,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:333:59'))
         : false,
   )
-  if (x.asked(268, hostOf(step) === null || unreachable)) {
+  if (x.asked(267, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(269, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(268, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      270,
+      269,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:340:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(271, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(270, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3855,8 +3858,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h3, job: job2 } = it2
       setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
       commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(272, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(273, withoutMonitor(state.own, job2))
+      if (!x.asked(271, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(272, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -3870,11 +3873,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h5, name: name3 } = it2
       const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(274, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(273, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(275, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(274, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          276,
+          275,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -3889,8 +3892,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
-      if (x.asked(277, state.exposed)) {
-        if (x.asked(278, h6 === place(x))) {
+      if (x.asked(276, state.exposed)) {
+        if (x.asked(277, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3900,7 +3903,7 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h7 } = it2
       state.replica = x.wrote(
-        279,
+        278,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
@@ -3915,8 +3918,8 @@ function fire(x: ControllerWork, id: number): void {
         }),
       )
       commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(280, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(281, true)
+      if (!x.asked(279, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(280, true)
       x.emit(Departing$({
         kind: 'Departing',
         vacant: size(activeIn(state.own)) === 0 &&
@@ -3938,8 +3941,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(282, host === place(x))) {
-    state.own = x.wrote(283, withFailuresCleared(state.own, name2))
+  if (x.asked(281, host === place(x))) {
+    state.own = x.wrote(282, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -3948,8 +3951,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(284, host === place(x))) {
-    state.own = x.wrote(285, withoutHistory(state.own, name2))
+  if (x.asked(283, host === place(x))) {
+    state.own = x.wrote(284, withoutHistory(state.own, name2))
   }
 }
 
@@ -3962,12 +3965,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(286, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(285, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(287, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(286, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4384,392 +4387,391 @@ const sites: readonly Site[] = [
   /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
   /* 17 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 8, text: 'since == 0 and size(members) > 1' },
   /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 82, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 108, column: 8, text: 'doubted != {}' },
-  /* 24 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 10, text: 'n == self' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 12, text: 'n == self' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 5, text: 'become Acting', field: 'phase' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'tracksSurvivors()' },
-  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'n in members' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 8, text: 'awaitingNodes' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 205, column: 8, text: 'quorum()' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 206, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 207, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 208, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 23, column: 8, text: 'config.awaitsSaves and not members subset companions' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 24, column: 7, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 25, column: 7, text: 'companions := members', field: 'companions' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 26, column: 7, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 29, column: 8, text: 'unsavedSighting != None and not ringNodesOf(replica.cluster) subset members' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 30, column: 7, text: 'reportAwaitsSave := true', field: 'reportAwaitsSave' },
-  /* 59 */ { kind: 'assign', file, line: 318, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 47, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 14, text: 'from == self' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 52, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 64, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 69 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 69, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 73, column: 8, text: 'not aborted' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 73, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 74 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 79, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'roles := roles - { node }', field: 'roles' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 88, column: 8, text: 'alive or over == {}' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 95, column: 8, text: 'node == self' },
-  /* 79 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 103, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 108, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'node == self' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'self in nodes' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 61, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 89 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 117, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 94 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 137, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 171, column: 17, text: 'n in keys(reports)' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 176, column: 8, text: 'given.hosts != before.hosts' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 177, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 42, column: 8, text: 'host in remotes' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
-  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
-  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
-  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
-  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 206 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 211 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
-  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 216 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 218 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 226 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
-  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'planned == None' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'plan.begins' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket]' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'vacant[ticket] and not done' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 256 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 257 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 272 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 364, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 277 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 369, column: 29, text: 'exposed' },
-  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 369, column: 43, text: 'Some(h) == place()' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 376, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'released := true', field: 'released' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 388, column: 8, text: 'Some(host) == place()' },
-  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 388, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
-  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 287 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 288 */ { kind: 'assign', file, line: 217, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 289 */ { kind: 'assign', file, line: 218, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 290 */ { kind: 'assign', file, line: 220, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 301 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'self in keys(reports)' },
-  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 305 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 37, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 38, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 309 */ { kind: 'where', file, line: 229, column: 41, text: 'theirs == ring and from in members' },
-  /* 310 */ { kind: 'assign', file, line: 230, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 311 */ { kind: 'if', file, line: 231, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 312 */ { kind: 'if', file, line: 232, column: 12, text: 'members subset keys(reports)' },
-  /* 313 */ { kind: 'where', file, line: 234, column: 44, text: 'theirs == ring' },
-  /* 314 */ { kind: 'assign', file, line: 234, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 315 */ { kind: 'where', file, line: 235, column: 34, text: 'theirs == ring' },
-  /* 316 */ { kind: 'assign', file, line: 235, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 317 */ { kind: 'where', file, line: 236, column: 40, text: 'theirs == ring' },
-  /* 318 */ { kind: 'assign', file, line: 236, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 319 */ { kind: 'where', file, line: 237, column: 35, text: 'theirs == ring' },
-  /* 320 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
-  /* 321 */ { kind: 'assign', file, line: 238, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 322 */ { kind: 'where', file, line: 239, column: 28, text: 'from in keys(reports)' },
-  /* 323 */ { kind: 'assign', file, line: 239, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 324 */ { kind: 'where', file, line: 240, column: 42, text: 'from in keys(reports)' },
-  /* 325 */ { kind: 'assign', file, line: 240, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 326 */ { kind: 'where', file, line: 245, column: 35, text: 'done and from in keys(reports)' },
-  /* 327 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 328 */ { kind: 'if', file, line: 247, column: 12, text: 'from in roleReports and node != from' },
-  /* 329 */ { kind: 'assign', file, line: 248, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 330 */ { kind: 'if', file, line: 250, column: 12, text: 'from == self' },
-  /* 331 */ { kind: 'assign', file, line: 250, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 332 */ { kind: 'where', file, line: 252, column: 42, text: 'theirs == ring' },
-  /* 333 */ { kind: 'where', file, line: 253, column: 42, text: 'theirs == ring' },
-  /* 334 */ { kind: 'if', file, line: 253, column: 63, text: 'fencer == self' },
-  /* 335 */ { kind: 'where', file, line: 256, column: 30, text: 'from in keys(reports)' },
-  /* 336 */ { kind: 'where', file, line: 266, column: 35, text: 'done' },
-  /* 337 */ { kind: 'where', file, line: 267, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 338 */ { kind: 'assign', file, line: 268, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 339 */ { kind: 'where', file, line: 271, column: 34, text: 'done' },
-  /* 340 */ { kind: 'where', file, line: 272, column: 28, text: 'not unfencingFailed' },
-  /* 341 */ { kind: 'assign', file, line: 273, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 342 */ { kind: 'where', file, line: 277, column: 28, text: 'from in keys(reports)' },
-  /* 343 */ { kind: 'assign', file, line: 278, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 344 */ { kind: 'where', file, line: 281, column: 42, text: 'theirs == ring' },
-  /* 345 */ { kind: 'where', file, line: 282, column: 42, text: 'theirs == ring' },
-  /* 346 */ { kind: 'if', file, line: 282, column: 63, text: 'fencer == self' },
-  /* 347 */ { kind: 'where', file, line: 285, column: 30, text: 'from in keys(reports)' },
-  /* 348 */ { kind: 'if', file, line: 287, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 349 */ { kind: 'assign', file, line: 289, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 350 */ { kind: 'assign', file, line: 292, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 351 */ { kind: 'where', file, line: 294, column: 42, text: 'theirs == ring' },
-  /* 352 */ { kind: 'where', file, line: 295, column: 35, text: 'theirs == ring' },
-  /* 353 */ { kind: 'where', file, line: 297, column: 40, text: 'theirs == ring' },
-  /* 354 */ { kind: 'assign', file, line: 306, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 355 */ { kind: 'assign', file, line: 307, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 356 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 357 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 358 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 360 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 361 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 362 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 363 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 364 */ { kind: 'when', file, line: 327, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 365 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 366 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
-  /* 367 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 368 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 370 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 371 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 372 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
-  /* 373 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 374 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 375 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 379 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 380 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 381 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 383 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 387 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 388 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
-  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 391 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 392 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
-  /* 393 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 397 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
-  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 404 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 84, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 108, column: 8, text: 'doubted != {}' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 10, text: 'n == self' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 12, text: 'n == self' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 5, text: 'become Acting', field: 'phase' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'tracksSurvivors()' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'n in members' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 8, text: 'awaitingNodes' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 205, column: 8, text: 'quorum()' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 206, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 207, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 208, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 21, column: 29, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 25, column: 8, text: 'config.awaitsSaves and not members subset companions' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 27, column: 7, text: 'companions := members', field: 'companions' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 28, column: 7, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 31, column: 8, text: 'unsavedSighting != None and not ringNodesOf(replica.cluster) subset members' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 32, column: 7, text: 'reportAwaitsSave := true', field: 'reportAwaitsSave' },
+  /* 58 */ { kind: 'assign', file, line: 318, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 47, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 14, text: 'from == self' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 51, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 66 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 52, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 64, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 68 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 69, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 69 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 73, column: 8, text: 'not aborted' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 73, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 79, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'roles := roles - { node }', field: 'roles' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 88, column: 8, text: 'alive or over == {}' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 95, column: 8, text: 'node == self' },
+  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 103, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 108, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'node == self' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'self in nodes' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 61, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 117, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 137, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 171, column: 17, text: 'n in keys(reports)' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 176, column: 8, text: 'given.hosts != before.hosts' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 177, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 42, column: 8, text: 'host in remotes' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
+  /* 109 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
+  /* 125 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 136 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
+  /* 146 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 153 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 198 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
+  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 205 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 210 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 215 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 217 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 225 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
+  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'planned == None' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'plan.begins' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket]' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'vacant[ticket] and not done' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 255 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 256 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
+  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 268 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 273 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 364, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 276 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 369, column: 29, text: 'exposed' },
+  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 369, column: 43, text: 'Some(h) == place()' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 376, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'released := true', field: 'released' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 388, column: 8, text: 'Some(host) == place()' },
+  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 388, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 286 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 287 */ { kind: 'assign', file, line: 217, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 288 */ { kind: 'assign', file, line: 218, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 289 */ { kind: 'assign', file, line: 220, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
+  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'self in keys(reports)' },
+  /* 303 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 308 */ { kind: 'where', file, line: 229, column: 41, text: 'theirs == ring and from in members' },
+  /* 309 */ { kind: 'assign', file, line: 230, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 310 */ { kind: 'if', file, line: 231, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 311 */ { kind: 'if', file, line: 232, column: 12, text: 'members subset keys(reports)' },
+  /* 312 */ { kind: 'where', file, line: 234, column: 44, text: 'theirs == ring' },
+  /* 313 */ { kind: 'assign', file, line: 234, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 314 */ { kind: 'where', file, line: 235, column: 34, text: 'theirs == ring' },
+  /* 315 */ { kind: 'assign', file, line: 235, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 316 */ { kind: 'where', file, line: 236, column: 40, text: 'theirs == ring' },
+  /* 317 */ { kind: 'assign', file, line: 236, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 318 */ { kind: 'where', file, line: 237, column: 35, text: 'theirs == ring' },
+  /* 319 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
+  /* 320 */ { kind: 'assign', file, line: 238, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 321 */ { kind: 'where', file, line: 239, column: 28, text: 'from in keys(reports)' },
+  /* 322 */ { kind: 'assign', file, line: 239, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 323 */ { kind: 'where', file, line: 240, column: 42, text: 'from in keys(reports)' },
+  /* 324 */ { kind: 'assign', file, line: 240, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 325 */ { kind: 'where', file, line: 245, column: 35, text: 'done and from in keys(reports)' },
+  /* 326 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 327 */ { kind: 'if', file, line: 247, column: 12, text: 'from in roleReports and node != from' },
+  /* 328 */ { kind: 'assign', file, line: 248, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 329 */ { kind: 'if', file, line: 250, column: 12, text: 'from == self' },
+  /* 330 */ { kind: 'assign', file, line: 250, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 331 */ { kind: 'where', file, line: 252, column: 42, text: 'theirs == ring' },
+  /* 332 */ { kind: 'where', file, line: 253, column: 42, text: 'theirs == ring' },
+  /* 333 */ { kind: 'if', file, line: 253, column: 63, text: 'fencer == self' },
+  /* 334 */ { kind: 'where', file, line: 256, column: 30, text: 'from in keys(reports)' },
+  /* 335 */ { kind: 'where', file, line: 266, column: 35, text: 'done' },
+  /* 336 */ { kind: 'where', file, line: 267, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 337 */ { kind: 'assign', file, line: 268, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 338 */ { kind: 'where', file, line: 271, column: 34, text: 'done' },
+  /* 339 */ { kind: 'where', file, line: 272, column: 28, text: 'not unfencingFailed' },
+  /* 340 */ { kind: 'assign', file, line: 273, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 341 */ { kind: 'where', file, line: 277, column: 28, text: 'from in keys(reports)' },
+  /* 342 */ { kind: 'assign', file, line: 278, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 343 */ { kind: 'where', file, line: 281, column: 42, text: 'theirs == ring' },
+  /* 344 */ { kind: 'where', file, line: 282, column: 42, text: 'theirs == ring' },
+  /* 345 */ { kind: 'if', file, line: 282, column: 63, text: 'fencer == self' },
+  /* 346 */ { kind: 'where', file, line: 285, column: 30, text: 'from in keys(reports)' },
+  /* 347 */ { kind: 'if', file, line: 287, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 348 */ { kind: 'assign', file, line: 289, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 349 */ { kind: 'assign', file, line: 292, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 350 */ { kind: 'where', file, line: 294, column: 42, text: 'theirs == ring' },
+  /* 351 */ { kind: 'where', file, line: 295, column: 35, text: 'theirs == ring' },
+  /* 352 */ { kind: 'where', file, line: 297, column: 40, text: 'theirs == ring' },
+  /* 353 */ { kind: 'assign', file, line: 306, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 354 */ { kind: 'assign', file, line: 307, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 361 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 363 */ { kind: 'when', file, line: 327, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 364 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 365 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
+  /* 366 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 367 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 368 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
+  /* 372 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 374 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 379 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 382 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 386 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 387 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
+  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 390 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
+  /* 392 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
+  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4970,7 +4972,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'c621eb79a84f5f73a3a2a03f694e80d3391a4d2b2f7cea5a338817d8d3f57512',
+  hash: 'ca52c3889502e2d0d82a846d5a087b1d5612a10afac36ce1bcab392cdf785e70',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

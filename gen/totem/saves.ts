@@ -19,7 +19,7 @@ export type AwaitSave = Rec & { readonly kind: 'AwaitSave'; readonly owner: stri
 
 /**
  * The answers for one owner come in order. `stored` is false if the disk is full, failing or hung. A request must then not be
- * acknowledged. All else goes on, and a restart from that disk is like one from an old backup.
+ * acknowledged. All else continues, and a restart from that disk is like one from an old backup.
  * (spec/totem/saves.mu:11)
  */
 export type SaveEnded = Rec & {

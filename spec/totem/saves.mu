@@ -7,5 +7,5 @@
 /// Asks the runtime for a `SaveEnded` once the present durable state of the machine `owner` is on disk.
 signal AwaitSave(owner: text, number: int)
 /// The answers for one owner come in order. `stored` is false if the disk is full, failing or hung. A request must then not be
-/// acknowledged. All else goes on, and a restart from that disk is like one from an old backup.
+/// acknowledged. All else continues, and a restart from that disk is like one from an old backup.
 signal SaveEnded(owner: text, number: int, stored: bool)

@@ -116,7 +116,7 @@ async function watchdog(lab: Guests): Promise<undefined> {
     lab.expect('the log names the watchdog', /g1 is assumed to have been reset/.test(log) && !/has fenced/.test(log))
 }
 
-/** A loop in the planner of g1 hangs its controller, while its ring goes on. */
+/** A loop in the planner of g1 hangs its controller, while its ring continues. */
 async function hungController(lab: Guests): Promise<undefined> {
   const loop = 'while (process.getBuiltinModule("node:fs").existsSync("/run/hang"));'
   await lab.on(1, `sed -i '/^export function planTransition(/a ${loop}' /usr/lib/muster-ha/dist/gen/cluster/planner.js`)

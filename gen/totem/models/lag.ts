@@ -42,10 +42,10 @@ const file = 'spec/totem/models/lag.mu'
 /** spec/totem/models/lag.mu:13 */
 export type Flush = Rec & { readonly kind: 'Flush' }
 
-/** spec/totem/models/lag.mu:78 */
+/** spec/totem/models/lag.mu:76 */
 export type PlanBegins = Rec & { readonly kind: 'PlanBegins' }
 
-/** spec/totem/models/lag.mu:79 */
+/** spec/totem/models/lag.mu:77 */
 export type PlanEnds = Rec & { readonly kind: 'PlanEnds' }
 
 export const FlushShape: RecordShape = { kind: 'record', name: 'Flush', tag: true, fields: [] }
@@ -217,12 +217,12 @@ function reactOfRuntime(name: string): Reaction<RuntimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/lag.mu:99 */
+/** spec/totem/models/lag.mu:97 */
 function onDelivered(x: RuntimeWork): void {
   takeAll(x)
 }
 
-/** spec/totem/models/lag.mu:100 */
+/** spec/totem/models/lag.mu:98 */
 function onInstalled(x: RuntimeWork): void {
   const { state } = x
   if (x.asked(1, state.planning && !has(state.armed, allowance))) {
@@ -231,19 +231,19 @@ function onInstalled(x: RuntimeWork): void {
   takeAll(x)
 }
 
-/** spec/totem/models/lag.mu:104 */
+/** spec/totem/models/lag.mu:102 */
 function onRegular(x: RuntimeWork, { members }: Regular): void {
   const { state } = x
   state.told = x.wrote(2, members)
 }
 
-/** spec/totem/models/lag.mu:105 */
+/** spec/totem/models/lag.mu:103 */
 function onPlanBegins(x: RuntimeWork): void {
   const { state } = x
   state.planning = x.wrote(3, true)
 }
 
-/** spec/totem/models/lag.mu:106 */
+/** spec/totem/models/lag.mu:104 */
 function onPlanEnds(x: RuntimeWork): void {
   const { state } = x
   if (!x.asked(4, state.planning)) return x.refuse(4) // no plan is being computed
@@ -252,13 +252,13 @@ function onPlanEnds(x: RuntimeWork): void {
   takeAll(x)
 }
 
-/** spec/totem/models/lag.mu:112 */
+/** spec/totem/models/lag.mu:110 */
 function onDeliveriesStalled(x: RuntimeWork): void {
   const { state } = x
   state.halted = x.wrote(6, true)
 }
 
-/** spec/totem/models/lag.mu:96 */
+/** spec/totem/models/lag.mu:94 */
 function takeAll(x: RuntimeWork): void {
   const { state } = x
   if (x.asked(0, !state.planning)) {
@@ -266,7 +266,7 @@ function takeAll(x: RuntimeWork): void {
   }
 }
 
-/** spec/totem/models/lag.mu:113 */
+/** spec/totem/models/lag.mu:111 */
 function mayLag({ state }: RuntimeReading): boolean {
   return has(state.armed, allowance)
 }
@@ -282,13 +282,13 @@ const settingsOfRuntime: Settings<RuntimeConfig> = {
 }
 
 const sitesOfRuntime: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 97, column: 8, text: 'not planning' },
-  /* 1 */ { kind: 'if', file, line: 101, column: 8, text: 'planning and not armed(allowance)' },
-  /* 2 */ { kind: 'assign', file, line: 104, column: 25, text: 'told := members', field: 'told' },
-  /* 3 */ { kind: 'assign', file, line: 105, column: 19, text: 'planning := true', field: 'planning' },
-  /* 4 */ { kind: 'when', file, line: 107, column: 10, text: 'planning', reason: 'no plan is being computed' },
-  /* 5 */ { kind: 'assign', file, line: 108, column: 5, text: 'planning := false', field: 'planning' },
-  /* 6 */ { kind: 'assign', file, line: 112, column: 26, text: 'halted := true', field: 'halted' },
+  /* 0 */ { kind: 'if', file, line: 95, column: 8, text: 'not planning' },
+  /* 1 */ { kind: 'if', file, line: 99, column: 8, text: 'planning and not armed(allowance)' },
+  /* 2 */ { kind: 'assign', file, line: 102, column: 25, text: 'told := members', field: 'told' },
+  /* 3 */ { kind: 'assign', file, line: 103, column: 19, text: 'planning := true', field: 'planning' },
+  /* 4 */ { kind: 'when', file, line: 105, column: 10, text: 'planning', reason: 'no plan is being computed' },
+  /* 5 */ { kind: 'assign', file, line: 106, column: 5, text: 'planning := false', field: 'planning' },
+  /* 6 */ { kind: 'assign', file, line: 110, column: 26, text: 'halted := true', field: 'halted' },
 ]
 
 const rulesOfRuntime: Rules<RuntimeConfig, RuntimeState> = {
@@ -302,7 +302,7 @@ const rulesOfRuntime: Rules<RuntimeConfig, RuntimeState> = {
   draft: (before, write) => produce<RuntimeState, Open<RuntimeState>>(before, write),
 }
 
-/** Plays the runtime, which empties the queue unless a plan is being computed. (spec/totem/models/lag.mu:82) */
+/** Plays the runtime, which empties the queue unless a plan is being computed. (spec/totem/models/lag.mu:80) */
 export const Runtime: Machine<RuntimeConfig, RuntimeState, {
   hears: Delivered | Installed | Regular | PlanBegins | PlanEnds | DeliveriesStalled,
   emits: TakeDeliveries,

@@ -18,10 +18,12 @@ part of Controller {
     reportAwaitsSave: bool = false
   }
 
+  routine recordMembers() { seen := seen + { n: ring.seq for n in members } }
+
   /// Sends the status report, or has it wait for the save.
   routine reportWhenSaved() {
     if config.awaitsSaves and not members subset companions {
-      seen := seen + { n: ring.seq for n in members }
+      recordMembers()
       companions := members
       unsavedSighting := Some(ring.seq)
       emit AwaitSave(owner: "Controller", number: ring.seq)

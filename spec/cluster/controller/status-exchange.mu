@@ -79,7 +79,7 @@ part of Controller {
       resetUnproven := false
     }
     if since == 0 and size(members) > 1 { since := ring.seq }
-    seen := seen + { n: ring.seq for n in members }
+    recordMembers()
     for n, h in cluster.hosts & fenced {
       replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
     }

@@ -11,7 +11,7 @@ mutant RevivesAbandonedChange of Replicator on AbandonedChange {
 
 /// A restarted node takes all that it has stored for committed.
 mutant ForgetsCommitState of Replicator on AbandonedAtRestart {
-  change `commitState := Some(commit)` to ``
+  change `commitState := Some(commit with { restored: config.awaitsSaves })` to ``
   caught by neverRevived
 }
 

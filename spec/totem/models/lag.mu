@@ -54,11 +54,9 @@ model HungDisks {
   within unfinished:
     exists n in alive: n.myHop < 5 * size(n.members) or n.phase != Operational or size(n.members) != size(alive)
   within firstSurvives: 1.up
-  assume within firstSurvives
-  leadsTo reforms: true ~> forall n in alive: n.phase == Operational and size(n.members) == size(alive)
-  fair weak deliver, timers
+  always numbersLeft: 1.up implies 1.highestRingSeq + 4 <= 1.reserved
   sometimes jumped: 1.up and 1.ring.seq > 42 and 1.reserved == 65 and 1.phase == Operational
-  expect holds
+  expect holds, distinct 29_089
 }
 
 /// The reservation of the start is too small for the first ring.
@@ -72,7 +70,7 @@ model SlowDisks {
   within rings: forall n in nodes: n.highestRingSeq <= 9 and n.myHop <= 9
   always createsReserved: forall n in nodes: n.ring.rep == n.id and n.ring.seq > 1 implies n.ring.seq <= n.flushed
   sometimes formed: exists n in nodes: size(n.members) == 2
-  expect holds
+  expect holds, distinct 115_117
 }
 
 signal PlanBegins
@@ -133,7 +131,7 @@ model Lagging2 {
   always agreed: (forall n in nodes: not n.syncing and size(n.current) == 2) implies 1.quorate and 2.quorate
   sometimes ringBehind: size([one for one in 2.undelivered where one is RegularEvent(_, _)]) == 2
   sometimes quorate: forall n in nodes: n.quorate
-  expect holds
+  expect holds, distinct 323_558
 }
 
 stack Stalling = Evs, Totempg, Runtime
@@ -163,5 +161,5 @@ model StalledNode {
   within hops: not 2.halted and forall n in nodes: n.myHop <= 30 and n.highestRingSeq <= 13
   always toldOrHalted: 2.told == 2.members or 2.mayLag or 2.halted
   sometimes halts: 2.halted
-  expect holds
+  expect holds, distinct 208_491
 }

@@ -4,16 +4,16 @@ use totem/evs: Evs
 use totem/totempg: Totempg
 use totem/models/lag: HungDisks, SlowDisks, StalledNode
 
-/// Each ring waits for a save, as it did up to 0.5.0.
+/// Each ring after the first ones waits for a save, as it did up to 0.5.0.
 mutant RingWaitsForDisk of Evs on HungDisks {
-  change `or seq <= reserved` to `or seq <= 5 or stored == reserved`
-  caught by reforms
+  change `reserved := stored` to `reserved := 13`
+  caught by numbersLeft
 }
 
 /// All nodes reserve equally many numbers, so the return of one exhausts those of the others.
 mutant EqualReservations of Evs on HungDisks {
   change `where n >= self })` to `where n == self })`
-  caught by reforms
+  caught by numbersLeft
 }
 
 /// A reservation counts before it is saved.

@@ -1,4 +1,4 @@
-/* Logs, alerts, metrics and the status only tell what the machines have decided. An error in them is logged, and the node goes on. */
+/* Logs, alerts, metrics and the status only tell what the machines have decided. An error in them is logged, and the node continues. */
 
 import type { Log } from '../host/log.ts'
 import type { Service } from './service.ts'
