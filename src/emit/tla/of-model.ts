@@ -1,6 +1,8 @@
 import type { AnyMachine } from '../../core/machine.ts'
+import { bodyOf } from '../../core/work.ts'
 import { GraphRecorder } from '../../explore/live/explicit.ts'
 import { isLive } from '../../explore/live/liveness.ts'
+import { postponedTimer } from '../../explore/live/postponed.ts'
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import type { Locals } from '../../explore/state/locals.ts'
@@ -33,15 +35,22 @@ export function tlaOf(
   })
 }
 
-/** TLC needs a constant set of fair actions, so a search collects the messages and timers that occur. */
+/**
+ * TLC needs a constant set of fair actions, so a search collects the messages and timers that occur. Restarting a timer changes no
+ * variable of the module, so `WF` and `SF` would exclude the runs that do so for ever.
+ */
 function fairStepsOf(closed: ClosedModel): readonly FairStep[] | string {
   if (closed.fair.length === 0) return []
   const space = new Space(closed, () => {})
   if (space.begin() !== undefined) return 'the model has a runtime error'
   const recorder = new GraphRecorder(space)
-  for (const { states } of recorder.complete(closed.bounds.map(one => new PropertyEvaluator(one, space.parts))))
-    if (states > mostStates) return `its fair actions are found by a search, which exceeds ${mostStates} states`
-  return recorder.labels.actions.map(({ kind, node, arg, strong }): FairStep => {
+  const building = recorder.complete(closed.bounds.map(one => new PropertyEvaluator(one, space.parts)))
+  let built = building.next()
+  for (; !built.done; built = building.next())
+    if (built.value.states > mostStates)
+      return `its fair actions are found by a search, which exceeds ${mostStates} states`
+  const { actions } = recorder.labels
+  const steps = actions.map(({ kind, node, arg, strong }): FairStep => {
     const n = closed.nodes.length
     if (kind === 'heal') return { kind, strong }
     if (kind === 'mend') return { kind, strong, from: Math.floor(arg / n) + 1, to: (arg % n) + 1 }
@@ -50,4 +59,9 @@ function fairStepsOf(closed: ClosedModel): readonly FairStep[] | string {
     const { input, machine } = (space.parts.locals[node] as Locals).inputs.at(arg)
     return { kind: 'input', strong, node: node + 1, input, machine }
   })
+  const timers = actions.flatMap((one, label) => (one.kind === 'timer' ? [label] : []))
+  const postponed = postponedTimer(built.value, timers)
+  if (postponed === undefined) return steps
+  const { node, input } = steps[postponed] as FairStep & { kind: 'input' }
+  return `node ${node} can restart its timer ${bodyOf(input).kind} for ever, but fairness in TLA+ would oblige it to fire`
 }
