@@ -10,9 +10,10 @@ import {
   writeFileSync,
   writeSync,
 } from 'node:fs'
-import type { Checkpoint } from '../explore/results/checkpoint.ts'
+import type { Admit, Checkpoint } from '../explore/results/checkpoint.ts'
 import type { SavedSearch } from '../explore/results/report.ts'
 import type { CheckpointHead } from '../explore/spread/saved.ts'
+import { parseHeader } from './checkpoint-json.ts'
 
 /** The start of the first line, which continues with the SHA-256 of the rest of the file. */
 const magic = { whole: 'muster checkpoint 1 ', parted: 'muster checkpoint in parts 1 ' } as const
@@ -37,8 +38,8 @@ export function writeHead(file: string, head: PartedCheckpoint): void {
 }
 
 /** Throws if the file is not a checkpoint or is damaged. */
-export function readCheckpoint(file: string): Resumed {
-  const all = readAll(file)
+export function readCheckpoint(file: string, admit: Admit = () => {}): Resumed {
+  const all = readAll(file, admit)
   const first = all.indexOf(10)
   const line = all.subarray(0, Math.max(0, first)).toString('latin1')
   const kind = Object.values(magic).find(one => line.startsWith(one))
@@ -47,18 +48,18 @@ export function readCheckpoint(file: string): Resumed {
   if (digestOf(rest) !== line.slice(kind.length))
     throw new Error(`${file} is damaged: its content changed after it was written`)
   const end = rest.indexOf(10)
-  const header: unknown = JSON.parse(rest.subarray(0, end).toString('utf8'))
+  const header = parseHeader(rest.subarray(0, end), admit)
   if (kind === magic.parted) return { ...(header as PartedCheckpoint), file }
   const bytes = rest.subarray(end + 1)
-  // The words move to an aligned address within the same buffer.
-  const log = new Int32Array(all.buffer, 4 * Math.ceil(all.byteOffset / 4), bytes.length / 4)
+  // The words move down to an aligned address. That overwrites at most the header's closing brackets.
+  const log = new Int32Array(all.buffer, 4 * Math.floor(bytes.byteOffset / 4), bytes.length / 4)
   bytesOf(log).set(bytes)
   return { checkpoint: header as Checkpoint, log }
 }
 
 /** Frees the states that were read, once a search has copied them. A small buffer may be shared with others. */
 export function releaseStates({ log }: SavedSearch): void {
-  if (log.byteLength > 2 ** 24) structuredClone(log.buffer, { transfer: [log.buffer as ArrayBuffer] })
+  if (log.buffer.byteLength > 2 ** 24) structuredClone(log.buffer, { transfer: [log.buffer as ArrayBuffer] })
 }
 
 /** Writes a temporary file, syncs it and renames it, so that a crash never leaves a partial checkpoint. */
@@ -116,10 +117,11 @@ function digestOf(piece: Uint8Array): string {
   return hash.digest('hex')
 }
 
-function readAll(file: string): Buffer {
+function readAll(file: string, admit: Admit): Buffer {
   const from = openSync(file, 'r')
   try {
     const { size } = fstatSync(from)
+    admit(size)
     // A pipe reports no useful size, so it also takes this path, which reads to the end of the input.
     if (size < maxBytes) return readFileSync(from)
     const all = Buffer.allocUnsafe(size)

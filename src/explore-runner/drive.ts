@@ -100,6 +100,11 @@ export function defaultMemoryLimit(): number {
   return usable * Math.min(freemem(), containerLimit(), dataLimit())
 }
 
+/** The limit in bytes for a `--max-memory` in MB. */
+export function memoryLimit(maxMemory: number | undefined): number {
+  return maxMemory === undefined ? defaultMemoryLimit() : maxMemory * 2 ** 20
+}
+
 /** A search that has grown by less than this is limited only by its own estimate, so that a small limit still lets it start. */
 const leastGrowth = 32 * 2 ** 20
 /** Milliseconds between two readings of the resident memory. */

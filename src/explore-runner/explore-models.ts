@@ -6,7 +6,7 @@ import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
 import type { Reduction } from '../explore/reduce/engine.ts'
 import { type Exchangeable, exchangeable } from '../explore/reduce/exchangeable.ts'
-import { belongsTo, type Checkpoint, resumeNotes } from '../explore/results/checkpoint.ts'
+import { type Admit, belongsTo, type Checkpoint, resumeNotes } from '../explore/results/checkpoint.ts'
 import { type Limits, noLimits, type Progress, type Report, type SavedSearch } from '../explore/results/report.ts'
 import { depthFirst } from '../explore/search/depth.ts'
 import { defaultSearchOptions, exploring, type SearchOptions } from '../explore/search/search.ts'
@@ -14,7 +14,7 @@ import type { TModel, TProgram } from '../lang/typed.ts'
 import { type Colours, count, plain } from '../report/check-text.ts'
 import { releaseStates, writeCheckpoint } from './checkpoint-file.ts'
 import { compileLate } from './compile-late.ts'
-import { defaultMemoryLimit, drive, type Interrupt, interruptible, memoryGuard, stopCondition } from './drive.ts'
+import { drive, type Interrupt, interruptible, memoryGuard, memoryLimit, stopCondition } from './drive.ts'
 import { progressLine } from './progress.ts'
 import { teamOf } from './team.ts'
 import type { Watch } from './watch.ts'
@@ -33,6 +33,7 @@ export interface CheckLimits {
   /** The file to which the search is saved every few minutes and when a limit ends it. */
   readonly checkpoint?: string
   readonly resumed?: SavedSearch
+  readonly admit?: Admit
   readonly workers?: number
   readonly search?: 'breadth' | 'depth'
   readonly engine?: SearchOptions['expand']
@@ -82,6 +83,7 @@ export async function exploreModel(
     byField: limits.checkpoint === undefined,
     ...(team && { team }),
     ...(limits.resumed && { resume: limits.resumed }),
+    ...(limits.admit && { admit: limits.admit }),
   }
   const interrupt = interruptible()
   const { maxOrbits: states = limits.maxStates } = orbits ? limits : {}
@@ -95,15 +97,21 @@ export async function exploreModel(
     ? reportProgressTo(limits.watch)
     : progressLine(model.name, limits.resumed?.checkpoint.engine.count ?? 0)
   const checkpointer = checkpointerOf(limits.checkpoint)
+  const release = (): void => {
+    interrupt.release()
+    team?.close()
+  }
   const found = await drive(search, now => {
     if (limits.resumed) releaseStates(limits.resumed)
     showProgress(now as Progress)
     checkpointer.now((now as Progress).save)
+  }).catch((error: unknown) => {
+    release()
+    throw error
   })
   const report = limits.symmetry || limits.partialOrder ? { reduced: 0, ...found } : found
   if (report.verdict === 'incomplete' && !report.undecided) checkpointer.end()
-  interrupt.release()
-  team?.close()
+  release()
   const used = process.cpuUsage(before)
   const cpuSeconds = (used.user + used.system) / 1e6
   return {
@@ -127,6 +135,14 @@ export function refusedBy(model: TModel, closed: ClosedModel, checkpoint: Checkp
 
 export function refusal(closed: ClosedModel, refused: readonly string[]): ModelResult {
   return { report: emptyReport(closed.name), closed, cpuSeconds: 0, unmet: [], refused, notes: [] }
+}
+
+/** The result of a search whose checkpoint does not fit within a limit. */
+export function notResumed(model: TModel, closed: ClosedModel, limit: string): ModelResult {
+  const report: Report = { ...emptyReport(closed.name), limit, phase: 'reading the checkpoint' }
+  const notes = ['the checkpoint is unchanged, and no other was written: resume it with more memory']
+  const { user, system } = process.cpuUsage()
+  return { report, closed, cpuSeconds: (user + system) / 1e6, unmet: unmetOf(model, report), refused: [], notes }
 }
 
 /** Returns the orbit search if the model is symmetric. It is imported on demand, because most searches do not need it. */
@@ -191,7 +207,7 @@ export function unmetOf(model: TModel, report: Report, reduce?: Reduction): stri
 
 export function limitsOf(limits: CheckLimits, interrupt: Interrupt): Limits {
   const own = stopCondition(interrupt, limits.maxSeconds)
-  const bytes = limits.maxMemory === undefined ? defaultMemoryLimit() : limits.maxMemory * 2 ** 20
+  const bytes = memoryLimit(limits.maxMemory)
   return {
     states: limits.maxStates ?? noLimits.states,
     ...(limits.maxWork !== undefined && { work: limits.maxWork }),

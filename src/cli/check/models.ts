@@ -3,15 +3,7 @@ import path from 'node:path'
 import { close } from '../../explore/model/close.ts'
 import { replay } from '../../explore/results/path.ts'
 import { Space } from '../../explore/world/space.ts'
-import { type Resumed, readCheckpoint } from '../../explore-runner/checkpoint-file.ts'
-import type { Explorable } from '../../explore-runner/earlier-checkpoint.ts'
-import {
-  type CheckLimits,
-  clearProgress,
-  exploreModel,
-  ink,
-  type ModelResult,
-} from '../../explore-runner/explore-models.ts'
+import { clearProgress, ink, type ModelResult } from '../../explore-runner/explore-models.ts'
 import type { Leader } from '../../explore-runner/mpi/leader.ts'
 import { announce } from '../../explore-runner/plan.ts'
 import { drawings, parseReportRequest, summaries, writeReports } from '../../explore-runner/reports.ts'
@@ -33,6 +25,7 @@ import {
 import { printProblems } from '../../spec-loader/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { codeOfWorst, exitCodes, misuse } from '../shared/verdict-code.ts'
+import { type Explorer, prepareSearch } from './explorer.ts'
 import type { CheckOptions } from './options.ts'
 import { playScenarios } from './play-scenarios.ts'
 import { selectModels } from './selection.ts'
@@ -54,8 +47,6 @@ interface Checked {
   readonly model: TModel
   readonly result: ModelResult
 }
-
-type Explorer = (model: TModel, limits: CheckLimits) => Promise<ModelResult>
 
 /** Explores the selected models, plays their scenarios, and returns the exit code. */
 export async function checkModels(
@@ -94,15 +85,13 @@ export async function checkModels(
   const quiet = options.json === true || wanted.some(one => one?.file === undefined)
   const conflict = searchConflict(options, models)
   if (conflict !== undefined) return refuse(conflict)
-  let resume: Resumed | undefined
-  try {
-    resume = options.resume === undefined ? undefined : readCheckpoint(options.resume)
-  } catch (error) {
-    return refuse((error as Error).message)
-  }
-  const current = { models, program: specs.program, sources: specs.sources, machineOf }
-  const explorable = resume ? await resumedSpecs(resume, current) : current
-  const explore = await explorerOf(leader, explorable, resume)
+  const prepared = await prepareSearch(
+    leader,
+    { models, program: specs.program, sources: specs.sources, machineOf },
+    options,
+  )
+  if (typeof prepared === 'string') return refuse(prepared)
+  const { explorable, explore } = prepared
   const checksExpectations = options.expect === true || (targets.length === 0 && !quiet)
   const mode: Mode = { options, quiet, checksExpectations, isDefaultRun: targets.length === 0 }
   const results = await exploreEach(explorable.models, explore, selection.scenarios.length, mode)
@@ -190,24 +179,6 @@ function exitCodeOf(results: readonly Checked[], missed: number, { options, chec
   if (checksExpectations) return results.some(one => one.result.unmet.length > 0) ? 1 : 0
   const verdict = codeOfWorst(results.map(one => one.result.report.verdict))
   return verdict === 0 && options.strict && missed > 0 ? exitCodes.vacuous : verdict
-}
-
-async function resumedSpecs({ checkpoint }: Resumed, current: Explorable): Promise<Explorable> {
-  const earlier = await (await import('../../explore-runner/earlier-checkpoint.ts')).earlierModel(checkpoint, current)
-  if (earlier)
-    process.stderr.write(`muster: an earlier release wrote the checkpoint: resuming with ${earlier.models[0]?.file}\n`)
-  return earlier ?? current
-}
-
-async function explorerOf(
-  leader: Leader | undefined,
-  explorable: Explorable,
-  resumed: Resumed | undefined,
-): Promise<Explorer> {
-  if (leader || (resumed && 'parts' in resumed))
-    return (await import('../../explore-runner/mpi/spread-models.ts')).spreadExplorer(leader, explorable, resumed)
-  const { program, machineOf } = explorable
-  return (model, limits) => exploreModel(model, program, machineOf, { ...limits, ...(resumed && { resumed }) })
 }
 
 /** A model without an expected verdict is expected to hold. */

@@ -1,6 +1,6 @@
 import type { CheckLimits } from '../../explore-runner/explore-models.ts'
 
-export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
+export interface CheckOptions extends Omit<CheckLimits, 'resumed' | 'admit'> {
   readonly resume?: string
   readonly json?: boolean
   readonly faults?: number

@@ -20,6 +20,9 @@ export interface Checkpoint {
   readonly search: SearchState
 }
 
+/** Called while a checkpoint is read, with the bytes that are about to be allocated. It throws if they do not fit. */
+export type Admit = (more: number) => void
+
 /** The position of a search (its level and the next state to expand), and its findings. */
 export interface SearchState {
   readonly depth: number
@@ -117,8 +120,8 @@ function saveParts({ parts, fired }: Space): Saved {
 }
 
 /** Interns the saved values in a fresh space, and begins it. Throws if an id differs, which means that the file is from another model. */
-export function restoreParts(space: Space, saved: Saved): void {
-  const [fired, worlds, monitors, inboxes, locals] = restore(saved) as [
+export function restoreParts(space: Space, saved: Saved, admit: Admit = () => {}): void {
+  const [fired, worlds, monitors, inboxes, locals] = restore(saved, () => admit(0)) as [
     number[],
     Parameters<typeof space.parts.world.id>[0][],
     Parameters<typeof space.parts.monitors.adopt>[0][],
@@ -126,6 +129,7 @@ export function restoreParts(space: Space, saved: Saved): void {
     { inputs: LocalInput[]; states: Local[]; taken: string[]; acted: number[] }[],
   ]
   const same = (found: number, wanted: number) => {
+    admit(0)
     if (found !== wanted) throw new Error('the checkpoint does not belong to this model')
   }
   for (const [i, one] of locals.entries()) {

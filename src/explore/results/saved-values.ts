@@ -1,6 +1,9 @@
 import { List, mapOf, Rec, rec, SortedMap, SortedSet, setOf } from '../../core/value.ts'
 
-/** A value as JSON, tagged with its type. `plain` marks an ordinary object, such as the state of a machine. */
+/**
+ * A value as JSON, tagged with its type. `plain` marks an ordinary object, such as the state of a machine. `json` is never written: it
+ * holds a value that has been read but not yet parsed.
+ */
 export type Saved =
   | boolean
   | number
@@ -13,6 +16,7 @@ export type Saved =
   | { readonly map: readonly (readonly [Saved, Saved])[] }
   | { readonly array: readonly Saved[] }
   | { readonly missing: true }
+  | { readonly json: Uint8Array }
   | Deferred
 
 /** An immutable value that is converted only when it is written. States share most of their parts, and their JSON does not. */
@@ -40,18 +44,23 @@ export function save(value: unknown): Saved {
   return value instanceof Rec ? { rec: fields } : { plain: fields }
 }
 
-export function restore(saved: Saved): unknown {
-  if (saved === null || typeof saved !== 'object') return saved
-  if (saved instanceof Deferred) return restore(saved.toJSON())
-  if ('missing' in saved) return undefined
-  if ('list' in saved) return new List(saved.list.map(restore))
-  if ('set' in saved) return setOf(saved.set.map(restore))
-  if ('map' in saved) return mapOf(saved.map.map(([one, to]) => [restore(one), restore(to)] as const))
-  if ('array' in saved) return saved.array.map(restore)
-  if ('rec' in saved) return rec(fieldsOf(saved.rec))
-  return Object.freeze(fieldsOf(saved.plain))
-}
+const decoder = new TextDecoder()
 
-function fieldsOf(saved: Readonly<Record<string, Saved>>): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(saved).map(([name, one]) => [name, restore(one)]))
+/** `pulse` is called for each array and each unparsed value, and may throw. */
+export function restore(whole: Saved, pulse: () => void = () => {}): unknown {
+  const fieldsOf = (saved: Readonly<Record<string, Saved>>): Record<string, unknown> =>
+    Object.fromEntries(Object.entries(saved).map(([name, one]) => [name, value(one)]))
+  const value = (saved: Saved): unknown => {
+    if (saved === null || typeof saved !== 'object') return saved
+    if (saved instanceof Deferred) return value(saved.toJSON())
+    if ('missing' in saved) return undefined
+    if ('list' in saved) return new List(saved.list.map(value))
+    if ('set' in saved) return setOf(saved.set.map(value))
+    if ('map' in saved) return mapOf(saved.map.map(([one, to]) => [value(one), value(to)] as const))
+    if ('rec' in saved) return rec(fieldsOf(saved.rec))
+    if ('plain' in saved) return Object.freeze(fieldsOf(saved.plain))
+    pulse()
+    return 'array' in saved ? saved.array.map(value) : value(JSON.parse(decoder.decode(saved.json)) as Saved)
+  }
+  return value(whole)
 }

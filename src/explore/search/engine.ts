@@ -32,7 +32,7 @@ export interface Engine extends Visited {
 
   // An engine that supports checkpoints has these.
   save?(): EngineState
-  restore?(saved: EngineState): void
+  restore?(saved: EngineState, admit?: (more: number) => void): void
   /** Forgets the later states of a round that could not be completed. The engine can then only be read and saved. */
   truncate?(count: number): void
   /** Switches to a kernel once enough states are stored. Returns whether a kernel expands the states. */

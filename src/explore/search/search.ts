@@ -16,7 +16,7 @@ import type { EngineState } from '../packed/engine.ts'
 import { HeapFull, OutOfMemory } from '../packed/heap.ts'
 import type { SearchListener } from '../packed/rounds.ts'
 import { refined } from '../refine/refinement.ts'
-import { type Checkpoint, checkpointOf, restoreCoverage, restoreParts } from '../results/checkpoint.ts'
+import { type Admit, type Checkpoint, checkpointOf, restoreCoverage, restoreParts } from '../results/checkpoint.ts'
 import { Coverage, neverTaken } from '../results/coverage.ts'
 import { growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
@@ -53,6 +53,7 @@ import { whyUnreduced, withoutOrder } from './useful-order.ts'
 export interface SearchOptions extends EngineChoice {
   /** A checkpoint from which the search resumes. */
   readonly resume?: SavedSearch
+  readonly admit?: Admit
 }
 export const defaultSearchOptions: SearchOptions = { expand: 'webassembly', expected: 0, warm: 100, byField: true }
 
@@ -212,7 +213,7 @@ export class Search {
       const { engine } = this
       if (!engine.restore) throw new TypeError('a reduced search does not support checkpoints')
       this.restore(resume.checkpoint)
-      engine.restore({ ...resume.checkpoint.engine, log: resume.log })
+      engine.restore({ ...resume.checkpoint.engine, log: resume.log }, this.#options.admit)
       yield this.progress(this.parent)
       return true
     }
@@ -312,7 +313,7 @@ export class Search {
 
   /** Restores everything but the visited states. */
   protected restore({ search, parts, coverage }: Checkpoint): void {
-    restoreParts(this.space, parts)
+    restoreParts(this.space, parts, this.#options.admit)
     restoreCoverage(this.#coverage, coverage)
     this.depth = search.depth
     this.bounded = search.bounded
