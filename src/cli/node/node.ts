@@ -15,12 +15,16 @@ import {
   type ViewGroup,
 } from '../../runtime/control/configure.ts'
 import { isLoopback, type Listen, readListen } from '../../runtime/control/metrics-server.ts'
+import { realSystem } from '../../runtime/daemon/system.ts'
+import { sleep } from '../../runtime/host/timer.ts'
 import { type Live, startLive } from '../../runtime/node/live.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
+import { givingUp, recordHalt, takeHaltRecord } from '../../runtime/resources/halt-record.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
 import { planLimitsOf } from '../../runtime/resources/planning/limits.ts'
 import { checkPlanCost } from '../../runtime/resources/planning/plan-cost.ts'
+import { type Planner, realPlanner } from '../../runtime/resources/planning/planner.ts'
 import type { WatchdogDevice } from '../../runtime/resources/watchdog/device.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
@@ -181,9 +185,14 @@ async function runConfigured(setup: Setup, node: Node, resources: boolean): Prom
     )
   protectFromLoad(conf.system, log)
   try {
-    const live = await startLive(await liveOptions(setup, node, resources, log))
+    const planner = resources ? await afterHalt(setup, log) : realPlanner
+    const live = await startLive({ ...(await liveOptions(setup, node, resources, log)), planner })
+    const ended = live.ended.then(async how => {
+      if (how === 'halted' && resources) await recordHalt(setup.folder, realSystem)
+      return how
+    })
     logStalls(conf.totem.token, log)
-    return await serve(live, log)
+    return await serve({ ...live, ended }, log)
   } catch (error) {
     const { code, syscall, message } = error as NodeJS.ErrnoException
     return fail(
@@ -191,6 +200,25 @@ async function runConfigured(setup: Setup, node: Node, resources: boolean): Prom
       exitCodeOf(error),
     )
   }
+}
+
+/** This allows for a new ring and the start of a fencing, and is less than the 90 s for which systemd waits. */
+const absenceMs = 60_000
+
+/** After a halt, stays away so that the others can fence this node. Returns the planner with which it then runs. */
+async function afterHalt({ folder, members }: Setup, log: Log): Promise<Planner> {
+  const since = takeHaltRecord(folder, realSystem)
+  if (since === undefined) return realPlanner
+  if (members.length > 1 && since < absenceMs) {
+    const left = `${Math.ceil((absenceMs - since) / 1000)} s`
+    log(
+      'waiting',
+      `the previous daemon ended with an error: joining in ${left}, unless this node is fenced first`,
+      'warning',
+    )
+    await sleep(absenceMs - since)
+  }
+  return givingUp(realPlanner, realSystem.clock)
 }
 
 async function liveOptions(

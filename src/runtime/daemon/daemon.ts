@@ -15,7 +15,7 @@ import type { Handlers, Service } from './service.ts'
 import { realSystem, type System } from './system.ts'
 
 /** How long a daemon waits for its services to close. After an orderly stop, they may have files to write to a slow disk. */
-const closingMs: Readonly<Record<Exit, number>> = { stopped: 4 * hungDiskMs, halted: 2000, killed: 2000 }
+const closingMs = { orderly: 4 * hungDiskMs, hurried: 2000 } as const
 
 export type { Log, ServedHost }
 /** 'halted' after a run-time error or a stall of the controller; 'killed' by a member of the ring. */
@@ -76,7 +76,7 @@ export async function startDaemon(
   let services: readonly Service[] = [traces, disks]
   const [hosts, unstarted] = [new Set<ServedHost>(), new Set<ServedHost>()]
   let reloaded: Promise<string | undefined> = Promise.resolve(undefined)
-  const [ended, hurried] = [deferred<Exit>(), deferred<void>()]
+  const [ended, hurried, urged] = [deferred<Exit>(), deferred<void>(), deferred<void>()]
   let phase: 'starting' | 'running' | 'stopping' | 'over' = 'starting'
   let stops = 0
   const leave = (): void => void (phase === 'running' && shutDown())
@@ -85,7 +85,10 @@ export async function startDaemon(
     status: () => Object.assign({}, ...services.map(one => one.status && tryToReport(log, one.status))),
     metrics: () => services.map(one => (one.metrics && tryToReport(log, one.metrics)) ?? '').join(''),
     reload: () => (reloaded = reloaded.then(reloadServices, reloadServices)),
-    stop: () => (stops++ === 0 ? leave() : hurried.resolve()),
+    stop: () => {
+      if (stops++ === 0) leave()
+      else for (const one of [hurried, urged]) one.resolve()
+    },
     ended: ended.promise,
   }
   const handlers: Handlers = {
@@ -164,14 +167,21 @@ export async function startDaemon(
     await finish('stopped')
   }
 
+  /** Waits for work that needs the disk, but only briefly after a second request to stop, or an error. */
+  function patiently(work: Promise<unknown>): Promise<unknown> {
+    const briefly = urged.promise.then(() => awaitWithTimeout(system.clock, closingMs.hurried, work))
+    return awaitWithTimeout(system.clock, closingMs.orderly, Promise.race([work, briefly]))
+  }
+
   async function finish(how: Exit): Promise<void> {
     if (phase === 'over') return
     phase = 'over'
     hurried.resolve()
     for (const one of hosts) one.freeze()
-    if (how === 'stopped') await Promise.all([...hosts].map(one => savedOn(one.disk)))
+    if (how === 'stopped') await patiently(Promise.all([...hosts].map(one => savedOn(one.disk))))
+    if (how !== 'stopped' || [...hosts].some(one => one.disk.failure())) urged.resolve()
     for (const one of hosts) one.stop(how === 'stopped')
-    await awaitWithTimeout(system.clock, closingMs[how], Promise.all(services.map(one => one.close?.())))
+    await patiently(Promise.all(services.map(one => one.close?.())))
     await control.close()
     // The last line of the trace may be the one that cannot be written.
     ended.resolve([...hosts].some(one => one.halted()) ? 'halted' : how)

@@ -281,3 +281,13 @@ test('a slow disk does not prolong the timers of a step that has read the clock'
   host.deliver(2, up)
   expect([stepTime, host.stepTime(), log.at(-1)]).toEqual([4, 8, 'after 6'])
 })
+
+test('a stop that has waited for the disk has the time at which the timers ended', () => {
+  let now = 5
+  const { host, lines } = bench({ now: () => now })
+  host.start()
+  host.freeze()
+  now = 30_000
+  host.stop(true)
+  expect(JSON.parse(lines.at(-1))).toMatchObject({ time: 5, input: { kind: 'stop' } })
+})

@@ -277,6 +277,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     },
     freeze: () => {
       isFrozen ||= running
+      trace?.freeze()
       end()
     },
     stop: orderly => {

@@ -13,6 +13,8 @@ export interface Recording {
   readonly beginStep: () => void
   readonly step: (outside: OutsideInput, result: NodeStep) => void
   readonly configure: (input: Configure) => void
+  /** The host's timers have ended. Its stop gets this time, although it is recorded after the last save. */
+  readonly freeze: () => void
   readonly stop: () => void
   /** Ends the trace with an error, and the input that has caused it. It does not throw. */
   readonly halt: (error: string, fatal: OutsideInput) => void
@@ -36,6 +38,7 @@ export function recordingOf(
   const file = record && recorder(host.configured(), host.state(), options)
   let index = 0
   let time = 0
+  let frozenAt: number | undefined
   /** A message that has to wait begins a step that is not recorded, so observations may carry over. */
   let pending: readonly Observation[] = []
 
@@ -52,6 +55,7 @@ export function recordingOf(
 
   function stop(input: Stop): void {
     beginStep()
+    time = frozenAt ?? time
     const seen = takeSeen()
     toStore(() => input, seen)
     if (file) record?.(file.stop(time, seen, input))
@@ -86,6 +90,7 @@ export function recordingOf(
       if (file) record?.(file.configure(time, input))
       toStore(() => input)
     },
+    freeze: () => (frozenAt ??= traceTime()),
     stop: () => stop({ kind: 'stop' }),
     halt: (error, fatal) => {
       try {

@@ -39,7 +39,7 @@ export function deliveryService(
   const arrivals: { readonly at: number; count: number }[] = []
   let [queued, batch] = [0, maxBatch]
   let phase: 'idle' | 'due' | 'planning' | 'closed' = 'idle'
-  const lag = (): number => clock.now() - (arrivals[0]?.at ?? clock.now())
+  const lag = (): number => (arrivals[0] ? clock.now() - arrivals[0].at : 0)
 
   function observe({ state }: NodeStep): void {
     const added = (state[totempg] as TotempgState).undelivered.size - queued
