@@ -17,7 +17,7 @@ import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
 import { type ExpectedCount, runnableIn } from './runnable.ts'
 import { reachDevices } from './setup.ts'
-import { memberShowingTrouble, retiredWithTrouble } from './trouble.ts'
+import { isOnlyRemembered, memberShowingTrouble, retiredWithTrouble } from './trouble.ts'
 import { faultOn, isRunning, type Machine, type Site, setPower, violate, type World } from './world.ts'
 
 /** A machine is idle only if no agent, except recurring monitors, has ended on it for this time. */
@@ -185,8 +185,9 @@ function checkChanges(world: World, operator: Operator, machine: Machine, quorum
     if (!resources.has(resource)) continue
     if (quorumsIntersect && operator.inStandby(machine)) violate(world, 'staysInStandby', `${name} runs ${resource}`)
     const primitive = resource.split(':')[0] as string
-    if (!cluster.cib.resources.items.some(one => one.name === primitive))
-      violate(world, 'noOrphan', `${name} runs ${resource}, which the CIB no longer has`)
+    const isDeleted = !cluster.cib.resources.items.some(one => one.name === primitive)
+    if (isDeleted && isOnlyRemembered(world, machine, primitive)) continue
+    if (isDeleted) violate(world, 'noOrphan', `${name} runs ${resource}, which the CIB no longer has`)
     if (definition !== definitionOf(operator.version(site, serial), primitive))
       violate(world, 'changeApplied', `${resource} on ${name} runs as in change ${definition}, not as in ${serial}`)
   }

@@ -1,3 +1,4 @@
+import { activeInstances } from '../../../gen/cluster/gate/roles.ts'
 import type { ActivationRefused } from '../../../gen/cluster/gate.ts'
 import { showsFailure } from '../../../gen/cluster/outcomes.ts'
 import { nameIn } from '../../runtime/resources/cluster.ts'
@@ -43,4 +44,11 @@ export function memberShowingTrouble({ setup: { troubled }, machines }: World): 
   return troubled === undefined
     ? undefined
     : machines.find(one => isQuorate(one) && isSettled(one) && showsTrouble(one))
+}
+
+/** Nothing stops a deleted instance that only the gate remembers, because its probe has failed. The manual says so. */
+export function isOnlyRemembered({ setup }: World, machine: Machine, primitive: string): boolean {
+  const roles = controllerAt(machine)?.roles.get(machine.nodeid)
+  const isRemembered = roles !== undefined && activeInstances(roles).items.some(one => one.name === primitive)
+  return primitive === setup.troubled && machine.health.get(primitive)?.hasFailed === true && isRemembered
 }

@@ -90,7 +90,7 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
   const adopted = [...resourcesWith(after, ['stop', 'reload-agent'])].filter(
     name => Object.hasOwn(resources, name) && !Object.hasOwn(present, name),
   )
-  const interim = interimRoles(present, resources, deeds, subject)
+  const interim = interimRoles(resources, deeds, subject)
   return {
     interim,
     fenced: [
@@ -303,11 +303,11 @@ function changesOf(
   ]
 }
 
-function interimRoles(before: Placements, after: Placements, deeds: readonly Deed[], subject: Subject): InterimRole[] {
+function interimRoles(after: Placements, deeds: readonly Deed[], subject: Subject): InterimRole[] {
   return deeds.flatMap(one => {
     if (one.kind !== 'Runs' || (one.job.task !== 'start' && one.job.task !== 'promote')) return []
     const [resource, node, promoted] = [one.job.name, subject.node(one.host), one.job.task === 'promote']
-    const lasting = [before, after].some(all => all[resource]?.[promoted ? 'promoted' : 'on']?.includes(node))
+    const lasting = after[resource]?.[promoted ? 'promoted' : 'on']?.includes(node)
     return lasting || !Object.hasOwn(after, resource) ? [] : { resource, node, promoted }
   })
 }
