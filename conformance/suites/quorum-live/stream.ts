@@ -3,6 +3,7 @@ import type { Part, Stack } from '../../../src/core/stack.ts'
 import { key, type Rec, rec } from '../../../src/core/value.ts'
 import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { configureFromConf } from '../../../src/runtime/control/configure.ts'
+import { withBackgroundWork } from '../../../src/runtime/node/background-work.ts'
 import { ringName } from '../../../src/runtime/ring/ring-name.ts'
 import { nodeInfoFlags } from '../../../src/spec-loader/externs/services.ts'
 import type { Header } from '../../../src/trace/format.ts'
@@ -75,7 +76,11 @@ export function streamOfTrace(file: string, stack: Stack, confAt: (time: number)
     }
     if (line.kind !== 'event' || !header) continue
     const { event } = line
-    incarnation ??= beginIncarnation({ header, node: nodeOf(confAt(event.time), stack, event.node) }, disk, taken)
+    incarnation ??= beginIncarnation(
+      { header, node: withBackgroundWork(nodeOf(confAt(event.time), stack, event.node)) },
+      disk,
+      taken,
+    )
     const made = incarnation.replay(event)
     if (!made.ok) throw new Error(`${file}: event ${event.index} of node ${event.node} is rejected: ${made.why}`)
     for (const part of made.step?.parts ?? []) {
