@@ -120,11 +120,12 @@ async function watchdog(lab: Guests): Promise<undefined> {
 async function hungController(lab: Guests): Promise<undefined> {
   const loop = 'while (process.getBuiltinModule("node:fs").existsSync("/run/hang"));'
   await lab.on(1, `sed -i '/^export function planTransition(/a ${loop}' /usr/lib/muster-ha/dist/gen/cluster/planner.js`)
-  await configure(lab, cib([cheap], [prefer('cheap')], { 'stonith-watchdog-timeout': -1 }))
+  await configure(lab, cib([power, cheap], [prefer('cheap')], { 'stonith-watchdog-timeout': -1 }))
   await lab.write('/etc/default/muster', 'MUSTER_OPTIONS="--watchdog /dev/watchdog1"\n')
   await lab.each('softdog-uml 15; systemctl start muster')
   await lab.prints(1, 'cat /run/lab-agent.cheap', /^policy/)
   await lab.prints(1, journalOf(), /is armed/)
+  lab.setSwitch('fence-fails', true)
   await lab.on(1, 'touch /run/hang')
   await lab.on(2, 'timeout 5 /var/lib/muster/tools/crm_attribute -N g2 -n rack -v 1 || true')
   await lab.prints(1, 'muster status --json', /"controllerLag": ?\d{5}/)
