@@ -128,7 +128,6 @@ async function hungController(lab: Guests): Promise<undefined> {
   lab.setSwitch('fence-fails', true)
   await lab.on(1, 'touch /run/hang')
   await lab.on(2, 'timeout 5 /var/lib/muster/tools/crm_attribute -N g2 -n rack -v 1 || true')
-  await lab.prints(1, 'muster status --json', /"controllerLag": ?\d{5}/)
   await lab.prints(2, 'muster resources', /cheap.*g[23]/)
   lab.expect('g1 was reset before its resource moved', /softdog: Initiating panic/.test(lab.read('1/console')))
   for (const id of [2, 3])

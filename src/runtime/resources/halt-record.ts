@@ -39,7 +39,7 @@ export function takeHaltRecord(folder: string, { files, clock, bootId }: Machine
 }
 
 /**
- * For a node that nobody has fenced after its halt. A plan that hangs again counts as failed, and so do all costly ones until it ends.
+ * For a node that no member has fenced after its halt. A plan that hangs again counts as failed, and so do all costly ones until it ends.
  * The node then stops what it must without a plan, and takes changes of the CIB.
  */
 export function givingUp(planner: Planner, clock: Clock): Planner {
