@@ -55,7 +55,10 @@ export function startSimulatedSatellite(
     options,
     () => 'not simulated',
     async daemon => {
-      const host = daemon.host(result.node, { send: (to, message) => connections.send(process, parent(to), message) })
+      const host = daemon.host(result.node, {
+        saves: 'awaited',
+        send: (to, message) => connections.send(process, parent(to), message),
+      })
       let left = (): void => undefined
       const shutdown = () =>
         new Promise<void>(resolve => {
