@@ -18,6 +18,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   CarelessOperator: () => import('./cluster/models/assumptions.ts').then(one => one.CarelessOperator),
   AttributeCalls: () => import('./cluster/models/attributes.ts').then(one => one.AttributeCalls),
   NoRevival: () => import('./cluster/models/commits.ts').then(one => one.NoRevival),
+  Services: () => import('./cluster/models/deletions.ts').then(one => one.Services),
   FencePeerHandler: () => import('./cluster/models/drbd.ts').then(one => one.FencePeerHandler),
   NoOutdatedPrimary: () => import('./cluster/models/drbd.ts').then(one => one.NoOutdatedPrimary),
   Forecaster: () => import('./cluster/models/dry-run.ts').then(one => one.Forecaster),

@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'aba785fed87ed435d061aadc71a37757d44dadd87cebe7c945555ee7f8c09c95',
+  hash: 'f3e51936d6ad93f4faeb153098cd44d0e6309328b7511b497deed2bdc5be26ae',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -75,6 +75,7 @@ import {
 import { type RefusedAction, RefusedActionShape } from '../cluster/controller/activation.ts'
 import type { PlanOutcome } from '../cluster/controller/failed-plans.ts'
 import { type DigestedStep, digestOfPlan } from '../cluster/controller/plan-digests.ts'
+import { deletionsBetween, stillDeleted, unfinished, withDeletions } from '../cluster/deletions.ts'
 import { hasFailureAt, withFailuresRedated } from '../cluster/failure-dates.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
@@ -312,6 +313,7 @@ import {
 } from '../cluster/peers.ts'
 import { type PlanInput, type TransitionPlan, planTransition } from '../cluster/planner.ts'
 import { barredWithoutPlan, fallbackSteps } from '../cluster/planner/fallback.ts'
+import { isHeldByDeleted } from '../cluster/planner/former-order.ts'
 import { pauseOn } from '../cluster/planner/promotions.ts'
 import {
   type Replan,
@@ -365,6 +367,7 @@ import {
 import { isVacated, mayHave, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
 import {
   deadManProtocol,
+  deletionProtocol,
   fallbackProtocol,
   gateProtocol,
   identityProtocol,
@@ -373,7 +376,7 @@ import {
   seniorClockProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
-import type { Cib, History, Outcome } from '../policy/cib.ts'
+import { type Cib, type Deletion, DeletionShape, type History, type Outcome } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import {
   statusPending,
@@ -422,6 +425,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `replanning`: plans again when `cluster/planner` says so.
  * - `activation`: passes each start, promotion and migration through `cluster/gate`.
  * - `roles`: remembers for the gate the highest role that each instance may have.
+ * - `deletions`: remembers how deleted resources have to be stopped.
  * - `plan-digests`: verifies that all members have the same plan.
  * - `failed-plans`: survives an error in the planner.
  * - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
@@ -464,7 +468,7 @@ const { $attempt, delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:74)
+ * (spec/cluster/controller.mu:75)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -540,6 +544,7 @@ const RolesKnown$ = maker<CibWord>('kind', 'ring', 'report')
 const RolesDropped$ = maker<RolesDropped>('kind', 'resource', 'nodes')
 const ConfirmationDecided$ = maker<ConfirmationDecided>('kind', 'confirmation', 'instances', 'objection', 'origin')
 const TicketHeldBack$ = maker<TicketHeldBack>('kind', 'ticket', 'resource', 'nodes')
+const DeletionsKnown$ = maker<CibWord>('kind', 'ring', 'deletions')
 const DigestedStep$ = maker<DigestedStep>('command', 'after')
 const PlanDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
@@ -626,6 +631,7 @@ export interface ControllerState {
    * For each node, the sequence number of the last ring on which it may have started a resource (see `cluster/peers`).
    */
   readonly seen: SortedMap<NodeId, number>
+  readonly deletions: SortedSet<Deletion>
   /** This member's copy of the CIB with status. In `Acting` it is the same on all members at the same `place`. */
   readonly replica: Replica
   /** For each node, the sequence number of the ring from which the replica's information about it dates. */
@@ -793,6 +799,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
   return {
     phase: 'Waiting',
     seen: emptyMap<NodeId, number>(),
+    deletions: emptySet<Deletion>(),
     replica: Replica$({ place: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }), cluster: config.initial }),
     asOf: emptyMap<NodeId, number>(),
     ringProtocol: protocolVersion,
@@ -863,6 +870,7 @@ function copy(state: ControllerState): Open<ControllerState> {
   return {
     phase: state.phase,
     seen: state.seen,
+    deletions: state.deletions,
     replica: state.replica,
     asOf: state.asOf,
     ringProtocol: state.ringProtocol,
@@ -1081,6 +1089,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
           'CarriedOver',
           'NeverQuorate',
           'RolesKnown',
+          'DeletionsKnown',
           'CanPlan',
           'InDoubt',
           'HasQuorum',
@@ -1146,23 +1155,23 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:215 */
+/** spec/cluster/controller.mu:216 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:216 */
+/** spec/cluster/controller.mu:217 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(287, probes)
-  state.survived = x.wrote(288, sameBoot)
+  state.inherited = x.wrote(293, probes)
+  state.survived = x.wrote(294, sameBoot)
 }
 
-/** spec/cluster/controller.mu:220 */
+/** spec/cluster/controller.mu:221 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(289, alter(state.replica, { cluster }))
+  state.replica = x.wrote(295, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1172,16 +1181,16 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
   suspend(x)
-  state.companions = x.wrote(290, intersect(state.companions, along))
-  state.members = x.wrote(291, emptySet<NodeId>())
+  state.companions = x.wrote(296, intersect(state.companions, along))
+  state.members = x.wrote(297, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:31 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(292, installed)
-  state.members = x.wrote(293, all)
+  state.ring = x.wrote(298, installed)
+  state.members = x.wrote(299, all)
 }
 
 /**
@@ -1192,7 +1201,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    294,
+    300,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1200,7 +1209,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(295, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(301, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1208,16 +1217,16 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu:58 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(296, !established)) {
-    state.seen = x.wrote(297, emptyMap<NodeId, number>())
+  if (x.asked(302, !established)) {
+    state.seen = x.wrote(303, emptyMap<NodeId, number>())
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu:62 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(298, true)
-  state.mayHaveForgotten = x.wrote(299, true)
+  state.resetUnproven = x.wrote(304, true)
+  state.mayHaveForgotten = x.wrote(305, true)
 }
 
 /** spec/cluster/controller/status-exchange.mu:67 */
@@ -1225,24 +1234,24 @@ function onAllKnowSatellites(x: ControllerWork): void {
   reportWhenSaved(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:148 */
+/** spec/cluster/controller/status-exchange.mu:149 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(300, now !== state.quorate)) return x.refuse(300) // the value is unchanged
-  state.quorate = x.wrote(301, now)
-  if (x.asked(302, has(keysOf(state.reports), self))) {
+  if (!x.asked(306, now !== state.quorate)) return x.refuse(306) // the value is unchanged
+  state.quorate = x.wrote(307, now)
+  if (x.asked(308, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:215 */
+/** spec/cluster/controller/status-exchange.mu:217 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    303,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:216:18'),
-  )) return x.refuse(303)
+    309,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:218:18'),
+  )) return x.refuse(309)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -1250,28 +1259,28 @@ function onEnough(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(304, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(304)
-  state.unsavedSighting = x.wrote(305, null)
-  if (!x.asked(306, state.reportAwaitsSave)) return x.refuse(306) // no report has waited for it
-  state.reportAwaitsSave = x.wrote(307, false)
+  if (!x.asked(310, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(310)
+  state.unsavedSighting = x.wrote(311, null)
+  if (!x.asked(312, state.reportAwaitsSave)) return x.refuse(312) // no report has waited for it
+  state.reportAwaitsSave = x.wrote(313, false)
   sendStatusReport(x)
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:227)
+ * (spec/cluster/controller.mu:228)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(308, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(309, put(state.reports, from2, report))
-        if (x.asked(310, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(314, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(315, put(state.reports, from2, report))
+        if (x.asked(316, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(311, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(317, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1279,59 +1288,66 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(312, same(theirs2, state.ring))) {
-        state.carried = x.wrote(313, put(state.carried, from2, carryover))
+      if (x.asked(318, same(theirs2, state.ring))) {
+        state.carried = x.wrote(319, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(314, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(315, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(320, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(321, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs4, report: report2 } = msg
-      if (x.asked(316, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(317, put(state.roleReports, from2, report2))
+      if (x.asked(322, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(323, put(state.roleReports, from2, report2))
+        break matched
+      }
+    }
+    if (msg.kind === 'DeletionsKnown') {
+      const { ring: theirs5, deletions: known } = msg
+      if (x.asked(324, same(theirs5, state.ring))) {
+        state.deletions = x.wrote(325, union(state.deletions, known))
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
-      const { ring: theirs5, able } = msg
-      if (x.asked(318, same(theirs5, state.ring))) {
+      const { ring: theirs6, able } = msg
+      if (x.asked(326, same(theirs6, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
-      const { ring: theirs6, resources } = msg
-      if (x.asked(319, same(theirs6, state.ring))) {
-        state.doubts = x.wrote(320, union(state.doubts, resources))
+      const { ring: theirs7, resources } = msg
+      if (x.asked(327, same(theirs7, state.ring))) {
+        state.doubts = x.wrote(328, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(321, has(keysOf(state.reports), from2))) {
+      if (x.asked(329, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          322,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '239:53'), { quorate: now })),
+          330,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '241:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(323, has(keysOf(state.reports), from2))) {
+      if (x.asked(331, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          324,
+          332,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '240:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '241:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '242:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '243:9').own, job, ending),
             }),
           ),
         )
@@ -1340,18 +1356,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(325, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(333, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          326,
+          334,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '246:9'), {
+            alter(valueAt(state.reports, from2, '248:9'), {
               absences: put(
-                valueAt(state.reports, from2, '246:9').absences,
+                valueAt(state.reports, from2, '248:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '246:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '248:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1359,35 +1375,35 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(327, has(state.roleReports, from2) && node !== from2)) {
+        if (x.asked(335, has(state.roleReports, from2) && node !== from2)) {
           state.roleReports = x.wrote(
-            328,
+            336,
             put(
               state.roleReports,
               from2,
-              alter(valueAt(state.roleReports, from2, '248:11'), {
-                roles: dropKeys(valueAt(state.roleReports, from2, '248:38').roles, setOf<NodeId>([node])),
+              alter(valueAt(state.roleReports, from2, '250:11'), {
+                roles: dropKeys(valueAt(state.roleReports, from2, '250:38').roles, setOf<NodeId>([node])),
               }),
             ),
           )
         }
-        if (x.asked(329, from2 === self)) {
-          state.fenced = x.wrote(330, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(337, from2 === self)) {
+          state.fenced = x.wrote(338, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
-      const { ring: theirs7, node: node2 } = msg
-      if (x.asked(331, same(theirs7, state.ring))) {
+      const { ring: theirs8, node: node2 } = msg
+      if (x.asked(339, same(theirs8, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
-      const { ring: theirs8, fencer } = msg
-      if (x.asked(332, same(theirs8, state.ring))) {
-        if (x.asked(333, fencer === self)) {
+      const { ring: theirs9, fencer } = msg
+      if (x.asked(340, same(theirs9, state.ring))) {
+        if (x.asked(341, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1395,7 +1411,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(334, has(keysOf(state.reports), from2))) {
+      if (x.asked(342, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1414,7 +1430,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:263)
+ * (spec/cluster/controller.mu:265)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1426,29 +1442,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(335, done2)) {
+      if (x.asked(343, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(336, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(337, true)
+      if (x.asked(344, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(345, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(338, done3)) {
+      if (x.asked(346, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(339, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(340, true)
+      if (x.asked(347, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(348, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1460,10 +1476,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(341, has(keysOf(state.reports), from2))) {
+      if (x.asked(349, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          342,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '278:9'), { quorate: now })),
+          350,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '280:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1471,15 +1487,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(343, same(theirs, state.ring))) {
+      if (x.asked(351, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(344, same(theirs2, state.ring))) {
-        if (x.asked(345, fencer === self)) {
+      if (x.asked(352, same(theirs2, state.ring))) {
+        if (x.asked(353, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1487,7 +1503,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(346, has(keysOf(state.reports), from2))) {
+      if (x.asked(354, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1495,16 +1511,16 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        347,
+        355,
         size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
           isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(348, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(356, emptyMap<string, SortedSet<NodeId>>())
       }
       takeBackDates(x, now2)
       state.replica = x.wrote(
-        349,
+        357,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1513,14 +1529,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(350, same(theirs3, state.ring))) {
+      if (x.asked(358, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(351, same(theirs4, state.ring))) {
+      if (x.asked(359, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1531,7 +1547,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(352, same(theirs5, state.ring))) {
+      if (x.asked(360, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1544,8 +1560,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(353, false)
-      state.fresh = x.wrote(354, false)
+      state.waits = x.wrote(361, false)
+      state.fresh = x.wrote(362, false)
       break matched
     }
     {
@@ -1564,12 +1580,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    355,
+    363,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(355)
-  state.own = x.wrote(356, afterResult(x, state.own, job, ending))
+  )) return x.refuse(363)
+  state.own = x.wrote(364, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1579,44 +1595,44 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(357, done2 && action !== 'on')) {
-    state.fenced = x.wrote(358, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(365, done2 && action !== 'on')) {
+    state.fenced = x.wrote(366, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(359, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(367, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(360, has(state.rebooting, node) && has(state.members, node))) return x.refuse(360)
+  if (!x.asked(368, has(state.rebooting, node) && has(state.members, node))) return x.refuse(368)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(361, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(369, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(362, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(370, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:326)
+ * (spec/cluster/controller.mu:328)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(363, sendsTicks(x))) return x.refuse(363) // another member keeps the time
+  if (!x.asked(371, sendsTicks(x))) return x.refuse(371) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:330 */
+/** spec/cluster/controller.mu:332 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1636,7 +1652,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(364, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(372, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1647,7 +1663,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(365, !has(online(x), node2))) {
+      if (x.asked(373, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1659,14 +1675,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(366, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(374, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(367, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(375, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1686,7 +1702,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(368, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(376, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1694,16 +1710,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:87 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(369, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(377, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    370,
+    378,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(371, state.phase === 'Acting')) {
+  if (x.asked(379, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1711,18 +1727,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:93 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(372, !same(written, state.attributes))) return x.refuse(372) // nothing has changed
+  if (!x.asked(380, !same(written, state.attributes))) return x.refuse(380) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(373, written)
+  state.attributes = x.wrote(381, written)
   // the first transition on this ring will use them
-  if (!x.asked(374, state.phase === 'Acting')) return x.refuse(374)
+  if (!x.asked(382, state.phase === 'Acting')) return x.refuse(382)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(375, completing)
+  state.restarting = x.wrote(383, completing)
   afterEvent(x)
 }
 
@@ -1741,7 +1757,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    376,
+    384,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1763,9 +1779,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(377, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(385, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(378, true)
+  state.held = x.wrote(386, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1776,13 +1792,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(379, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(379)
+  if (!x.asked(387, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(387)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:62:13')
-  if (x.asked(380, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(388, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    381,
+    389,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1798,7 +1814,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      382,
+      390,
       hostOf(
         valueAt(
           state.steps,
@@ -1811,7 +1827,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(383, true)
+  state.held = x.wrote(391, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1822,11 +1838,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    384,
+    392,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    385,
+    393,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1850,19 +1866,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(386, state.held || !same(without2, state.unheard))) return x.refuse(386)
-  if (x.asked(387, !same(without2, state.unheard))) {
+  if (!x.asked(394, state.held || !same(without2, state.unheard))) return x.refuse(394)
+  if (x.asked(395, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(388, false)
-  state.unheard = x.wrote(389, without2)
+  state.held = x.wrote(396, false)
+  state.unheard = x.wrote(397, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:19 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(390, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(390) // the request is not a shutdown
+  if (!x.asked(398, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(398) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
@@ -1875,7 +1891,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(391, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(399, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1888,7 +1904,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:49)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(392, id === shutdownBarrierId)) return x.refuse(392) // the answer is for the runtime
+  if (!x.asked(400, id === shutdownBarrierId)) return x.refuse(400) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1896,7 +1912,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:77 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(393, state.phase === 'Acting')) {
+  if (x.asked(401, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1905,12 +1921,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(394, state.phase === 'Acting' && self === senior(x))) return x.refuse(394)
+  if (!x.asked(402, state.phase === 'Acting' && self === senior(x))) return x.refuse(402)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    395,
+    403,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1919,15 +1935,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(396, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(404, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    397,
+    405,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(397)
+  )) return x.refuse(405)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1958,16 +1974,16 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(398, state.phase === 'Acting')) return x.refuse(398) // a new ring gets a transition anyway
+  if (!x.asked(406, state.phase === 'Acting')) return x.refuse(406) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu:30 */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(399, size(instances) !== 0)) return x.refuse(399) // nothing was left active
+  if (!x.asked(407, size(instances) !== 0)) return x.refuse(407) // nothing was left active
   state.roles = x.wrote(
-    400,
+    408,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -1975,18 +1991,18 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu:48 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(401, state.dissenter !== null)) {
+  if (x.asked(409, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
 
-/** spec/cluster/controller/transition.mu:32 */
+/** spec/cluster/controller/transition.mu:33 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  if (x.asked(402, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+  if (x.asked(410, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
     reportDroppedRoles(x)
   }
-  state.ringProtocol = x.wrote(403, protocol)
+  state.ringProtocol = x.wrote(411, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:37 */
@@ -2086,6 +2102,7 @@ function sendStatusReport(x: ControllerWork): void {
   sendCarryover(x)
   reportIfNeverQuorate(x)
   reportRoles(x)
+  reportDeletions(x)
   reportIfUnableToPlan(x)
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report: mine }) }))
 }
@@ -2094,7 +2111,7 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:119)
+ * (spec/cluster/controller/status-exchange.mu:120)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -2109,7 +2126,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
- * (spec/cluster/controller/status-exchange.mu:130)
+ * (spec/cluster/controller/status-exchange.mu:131)
  */
 function admitSurvivors(x: ControllerWork): void {
   const { self, state } = x
@@ -2122,9 +2139,9 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:132:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:133:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:132:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:133:51').own),
             true,
           ),
         }),
@@ -2133,15 +2150,15 @@ function admitSurvivors(x: ControllerWork): void {
     if (x.asked(27, n === self)) {
       state.own = x.wrote(28, withProbeFirst(asSurvivor(state.own), true))
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:134:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:135:18').unprobed.items) {
       state.reports = x.wrote(
         29,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:135:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:136:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:135:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:136:48').own,
               job,
             ),
           }),
@@ -2158,7 +2175,7 @@ function admitSurvivors(x: ControllerWork): void {
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:142:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:143:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -2168,7 +2185,7 @@ function admitSurvivors(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:155)
+ * (spec/cluster/controller/status-exchange.mu:156)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
@@ -2180,17 +2197,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(36, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:161:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:161:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:162:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:162:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:162:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:163:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:162:9',
+          'spec/cluster/controller/status-exchange.mu:163:9',
         ),
       })
     } else {
@@ -2201,7 +2218,7 @@ function buildStatus(x: ControllerWork): void {
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:164:20',
+            'spec/cluster/controller/status-exchange.mu:165:20',
           ),
         ),
       )
@@ -2210,15 +2227,15 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:166:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:167:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:167:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:168:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:168:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:169:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:165:9',
+          'spec/cluster/controller/status-exchange.mu:166:9',
         ),
       })
     }
@@ -2232,14 +2249,14 @@ function buildStatus(x: ControllerWork): void {
       pairs(state.reports).filter(([n2, r3]) => keepsTime(x, n2)),
       ([n2, r3]) => r3.now,
       [],
-      'spec/cluster/controller/status-exchange.mu:176:16',
+      'spec/cluster/controller/status-exchange.mu:177:16',
     ),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:178:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:179:51'),
     ),
   })
   state.replica = x.wrote(
@@ -2247,6 +2264,7 @@ function buildStatus(x: ControllerWork): void {
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   mergeRoles(x)
+  shareDeletions(x)
   state.waits = x.wrote(
     43,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
@@ -2267,7 +2285,7 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:203)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:205)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
@@ -2317,7 +2335,7 @@ function reportWhenSaved(x: ControllerWork): void {
   }
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:317) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:319) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2328,8 +2346,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '318:56'), now),
-            '318:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '320:56'), now),
+            '320:5',
           ),
         }),
       }),
@@ -2739,6 +2757,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   abortTransition(x, 'the configuration has changed')
   state.pausedPromotions = x.wrote(102, emptyMap<string, SortedSet<NodeId>>())
   state.replica = x.wrote(103, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  recordDeletions(x, before2.cib, changed)
 }
 
 /**
@@ -3295,6 +3314,56 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
   return size(holders) === 0
 }
 
+/** spec/cluster/controller/deletions.mu:16 */
+function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
+  const { state } = x
+  state.deletions = x.wrote(165, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  shareDeletions(x)
+}
+
+/** spec/cluster/controller/deletions.mu:21 */
+function reportDeletions(x: ControllerWork): void {
+  const { state } = x
+  // there is nothing to report
+  if (!x.asked(166, size(state.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) return
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: state.deletions }),
+  }))
+}
+
+/**
+ * Puts the records into the replica, where the planner and the status find them.
+ * (spec/cluster/controller/deletions.mu:27)
+ */
+function shareDeletions(x: ControllerWork): void {
+  const { state } = x
+  state.deletions = x.wrote(167, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.replica = x.wrote(
+    168,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, {
+        cib: withDeletions(
+          state.replica.cluster.cib,
+          state.ringProtocol >= deletionProtocol ? state.deletions : emptySet<Deletion>(),
+        ),
+      }),
+    }),
+  )
+}
+
+/** spec/cluster/controller/deletions.mu:35 */
+function forgetFinishedDeletions(x: ControllerWork): void {
+  const { state } = x
+  if (!x.asked(169, size(state.deletions) !== 0)) return // no deletion is in progress
+  let unprobed: SortedSet<string> = emptySet<string>()
+  for (const report of state.reports.values) {
+    unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
+  }
+  state.deletions = x.wrote(170, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  shareDeletions(x)
+}
+
 /**
  * The fallback must differ from a plan with the same steps, because the members would go on differently. A marker sees to that.
  * (spec/cluster/controller/plan-digests.mu:27)
@@ -3302,17 +3371,17 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(165, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(171, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(166, isFallback)) {
+  if (x.asked(172, isFallback)) {
     compared = put(compared, -1, DigestedStep$({ command: Passes$({ kind: 'Passes' }), after: emptySet<number>() }))
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    167,
+    173,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -3325,10 +3394,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu:36 */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(168, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(169, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(174, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(175, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      170,
+      176,
       put(
         state.expectedDigests,
         from2,
@@ -3336,7 +3405,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(171, from2)
+    state.dissenter = x.wrote(177, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, 1000)
@@ -3346,11 +3415,11 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:26) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(172, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(173, false)
+  if (x.asked(178, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(179, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(174, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(180, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -3359,15 +3428,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(175, true)
+    state.planFailed = x.wrote(181, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(176, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(182, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(177, false)
-    if (x.asked(178, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(183, false)
+    if (x.asked(184, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -3377,7 +3446,7 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu:46 */
 function reportIfUnableToPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(179, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(185, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
 }
@@ -3386,10 +3455,10 @@ function reportIfUnableToPlan(x: ControllerWork): void {
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    180,
+    186,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(181, state.phase === 'Acting')) {
+  if (x.asked(187, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -3398,19 +3467,19 @@ function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
-  state.exposed = x.wrote(182, size(state.doubted) !== 0)
+  state.exposed = x.wrote(188, size(state.doubted) !== 0)
   state.vacant = x.wrote(
-    183,
+    189,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
-  state.routes = x.wrote(184, emptyMap<number, Route>())
-  state.lasting = x.wrote(185, emptySet<number>())
-  state.delays = x.wrote(186, emptyMap<number, number>())
-  state.nextExpiry = x.wrote(187, null)
+  state.routes = x.wrote(190, emptyMap<number, Route>())
+  state.lasting = x.wrote(191, emptySet<number>())
+  state.delays = x.wrote(192, emptyMap<number, number>())
+  state.nextExpiry = x.wrote(193, null)
   rearrange(x, List.of<Replan>())
-  state.partial = x.wrote(188, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
+  state.partial = x.wrote(194, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
   state.barred = x.wrote(
-    189,
+    195,
     given(
       place(x),
       it =>
@@ -3427,41 +3496,41 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:41)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:42)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(190, true)
-  state.onlyNotified = x.wrote(191, false)
-  state.restarting = x.wrote(192, emptySet<number>())
+  state.stale = x.wrote(196, true)
+  state.onlyNotified = x.wrote(197, false)
+  state.restarting = x.wrote(198, emptySet<number>())
 }
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:48)
+ * (spec/cluster/controller/transition.mu:49)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    193,
+    199,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:49:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:50:28'),
       }),
     }),
   )
   advance(x)
   if (x.asked(
-    194,
+    200,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(195, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(201, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(196, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(202, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3471,7 +3540,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(197, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(203, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -3479,48 +3548,48 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:80)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:81)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(198, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(204, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(199, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(200, state.stale)) {
+  if (!x.asked(205, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(206, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(201, !state.held)) return // satellites have yet to report
-  if (!x.asked(202, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(203, state.stale && !underWay(x))) {
+  if (!x.asked(207, !state.held)) return // satellites have yet to report
+  if (!x.asked(208, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(209, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(204, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(210, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(205, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:88:5')
+  for (let turn = 0; x.asked(211, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:89:5')
     computeTransition(x)
   }
-  if (x.asked(206, state.stale)) {
-    state.due = x.wrote(207, emptySet<number>())
-    state.backlog = x.wrote(208, emptyMap<number, List<number>>())
+  if (x.asked(212, state.stale)) {
+    state.due = x.wrote(213, emptySet<number>())
+    state.backlog = x.wrote(214, emptyMap<number, List<number>>())
   }
-  if (!x.asked(209, !state.stale)) return // actions are in flight
+  if (!x.asked(215, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(210, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:96:5')
+  for (let turn2 = 0; x.asked(216, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:97:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(211, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(217, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(212, size(absent) >= size(state.members))) {
+    if (x.asked(218, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3530,7 +3599,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:105:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:106:39')),
         ] as const
       ),
     ),
@@ -3539,7 +3608,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:118)
+ * (spec/cluster/controller/transition.mu:119)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -3548,13 +3617,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(213, emptySet<number>())
+  state.due = x.wrote(219, emptySet<number>())
   if (x.asked(
-    214,
+    220,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:121:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:122:71').begun
       ),
   )) {
     return next
@@ -3562,14 +3631,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:130) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:131) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(215, isFull(x, h))) {
-        state.backlog = x.wrote(216, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(221, isFull(x, h))) {
+        state.backlog = x.wrote(222, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3580,64 +3649,64 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:138) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:139) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:139:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:54'))
-  for (let turn = 0; x.asked(217, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:140:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:141:54'))
+  for (let turn = 0; x.asked(223, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:141:5')
     if (x.asked(
-      218,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:10')) &&
+      224,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:41'),
-          'spec/cluster/controller/transition.mu:142:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:41'),
+          'spec/cluster/controller/transition.mu:143:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    219,
+    225,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:149) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:150) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      220,
+      226,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:55')) !== taskNotify,
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(221, false)
+      state.onlyNotified = x.wrote(227, false)
     }
-    state.due = x.wrote(222, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(228, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      223,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:155:39')),
+      229,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:156:39')),
     )
-    state.steps = x.wrote(224, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(230, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:168)
+ * (spec/cluster/controller/transition.mu:169)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(225, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:169:5')
+  for (let turn = 0; x.asked(231, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:170:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -3646,7 +3715,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:176)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:177)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -3657,7 +3726,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:181:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:182:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -3668,30 +3737,31 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:189)
+ * (spec/cluster/controller/transition.mu:190)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(226, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(227, requests)
-  if (x.asked(228, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(229, false)
+  if (!x.asked(232, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(233, requests)
+  if (x.asked(234, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(235, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster/controller/transition.mu:223 */
+/** spec/cluster/controller/transition.mu:224 */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
+  forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(230, planned === null)) {
+  if (x.asked(236, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(231, planned !== null)) return // a member cannot plan
+  if (!x.asked(237, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(232, planned.begins)) {
-      state.memory = x.wrote(233, input2.memory)
+    if (x.asked(238, planned.begins)) {
+      state.memory = x.wrote(239, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
       for (const s of planned.steps.values) {
@@ -3705,51 +3775,54 @@ function computeTransition(x: ControllerWork): void {
   } else {}
 }
 
-/** spec/cluster/controller/transition.mu:238 */
+/** spec/cluster/controller/transition.mu:240 */
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
-  state.stale = x.wrote(234, false)
-  state.restarting = x.wrote(235, emptySet<number>())
-  state.refusals = x.wrote(236, List.of<RefusedAction>())
-  state.steps = x.wrote(237, planned)
-  state.index = x.wrote(238, indexOf(state.steps))
-  state.due = x.wrote(239, keysOf(state.steps))
-  state.backlog = x.wrote(240, emptyMap<number, List<number>>())
+  state.stale = x.wrote(240, false)
+  state.restarting = x.wrote(241, emptySet<number>())
+  state.refusals = x.wrote(242, List.of<RefusedAction>())
+  state.steps = x.wrote(243, planned)
+  state.index = x.wrote(244, indexOf(state.steps))
+  state.due = x.wrote(245, keysOf(state.steps))
+  state.backlog = x.wrote(246, emptyMap<number, List<number>>())
 }
 
-/** spec/cluster/controller/transition.mu:249 */
+/** spec/cluster/controller/transition.mu:251 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
-  state.doubted = x.wrote(241, plan.doubted)
-  state.exposed = x.wrote(242, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(243, routesOf(state.steps, work))
-  state.lasting = x.wrote(244, unabortable(state.steps, work))
+  state.doubted = x.wrote(247, plan.doubted)
+  state.exposed = x.wrote(248, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(249, routesOf(state.steps, work))
+  state.lasting = x.wrote(250, unabortable(state.steps, work))
   state.delays = x.wrote(
-    245,
+    251,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(246, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(247, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10'))) {
+    state.vacant = x.wrote(
+      252,
+      put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
+    )
+    if (x.asked(253, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:261:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(248, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(254, put(state.vacant, ticket, result))
     }
-    if (x.asked(249, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:260:10') && !done2)) {
+    if (x.asked(255, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:262:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(250, plan.notifiesOnce)
-  state.locks = x.wrote(251, plan.locks)
-  if (x.asked(252, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(256, plan.notifiesOnce)
+  state.locks = x.wrote(257, plan.locks)
+  if (x.asked(258, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(253, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(259, nextExpiryIn(work))
   state.barred = x.wrote(
-    254,
+    260,
     given(
       place(x),
       it =>
@@ -3757,7 +3830,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(255, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(261, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -3770,77 +3843,77 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:304)
+ * (spec/cluster/controller/transition.mu:306)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(256, admitted)) return // the gate has refused it
+  if (!x.asked(262, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:309:45').action
-  if (x.asked(257, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(258, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:311:45').action
+  if (x.asked(263, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(264, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(259, has(state.remotes, h))) {
+  if (x.asked(265, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(260, route !== null)) {
-    state.doubted = x.wrote(261, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(266, route !== null)) {
+    state.doubted = x.wrote(267, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(262, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(268, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        263,
+        269,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:319:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:321:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(264, h === place(x))) return // another node runs it
-  state.own = x.wrote(265, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(266, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(270, h === place(x))) return // another node runs it
+  state.own = x.wrote(271, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(272, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:330)
+ * (spec/cluster/controller/transition.mu:332)
  */
 function fire(x: ControllerWork, id: number): void {
   const { self, state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:331:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:333:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:333:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:335:59'))
         : false,
   )
-  if (x.asked(267, hostOf(step) === null || unreachable)) {
+  if (x.asked(273, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(268, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(274, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      269,
+      275,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:340:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:342:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(270, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(276, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3858,8 +3931,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h3, job: job2 } = it2
       setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
       commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(271, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(272, withoutMonitor(state.own, job2))
+      if (!x.asked(277, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(278, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -3873,11 +3946,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h5, name: name3 } = it2
       const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(273, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(279, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(274, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(280, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          275,
+          281,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -3892,8 +3965,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
-      if (x.asked(276, state.exposed)) {
-        if (x.asked(277, h6 === place(x))) {
+      if (x.asked(282, state.exposed)) {
+        if (x.asked(283, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3903,23 +3976,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h7 } = it2
       state.replica = x.wrote(
-        278,
+        284,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h7,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:374:52')),
-                'spec/cluster/controller/transition.mu:374:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:376:52')),
+                'spec/cluster/controller/transition.mu:376:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(279, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(280, true)
+      if (!x.asked(285, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(286, true)
       x.emit(Departing$({
         kind: 'Departing',
         vacant: size(activeIn(state.own)) === 0 &&
@@ -3936,41 +4009,41 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:385 */
+/** spec/cluster/controller/transition.mu:387 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(281, host === place(x))) {
-    state.own = x.wrote(282, withFailuresCleared(state.own, name2))
+  if (x.asked(287, host === place(x))) {
+    state.own = x.wrote(288, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:390 */
+/** spec/cluster/controller/transition.mu:392 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(283, host === place(x))) {
-    state.own = x.wrote(284, withoutHistory(state.own, name2))
+  if (x.asked(289, host === place(x))) {
+    state.own = x.wrote(290, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:398)
+ * (spec/cluster/controller/transition.mu:400)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(285, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(291, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(286, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(292, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -3983,19 +4056,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:195) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:196) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:197) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:198) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:199)
+ * (spec/cluster/controller.mu:200)
  */
 function idle(x: ControllerReading): boolean {
   const { state } = x
@@ -4009,29 +4082,29 @@ function idle(x: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:209) */
+/** The cluster properties. (spec/cluster/controller.mu:210) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:211) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:212) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:213 */
+/** spec/cluster/controller.mu:214 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
-/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:146) */
+/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:147) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
   return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:192)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:194)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -4043,9 +4116,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:315) */
+/** A host's history in the replica. (spec/cluster/controller.mu:317) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '315:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '317:58'))
 }
 
 /**
@@ -4221,7 +4294,7 @@ function lacksPlan({ state }: ControllerReading): boolean {
 /**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:73)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:74)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -4229,7 +4302,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:76)
+ * (spec/cluster/controller/transition.mu:77)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -4237,7 +4310,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:109)
+ * (spec/cluster/controller/transition.mu:110)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -4248,18 +4321,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:127 */
+/** spec/cluster/controller/transition.mu:128 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:160 */
+/** spec/cluster/controller/transition.mu:161 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:164:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:164:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:165:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -4267,7 +4340,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * Whether a failure to fence this node is news for `cluster/planner/dead-man`.
- * (spec/cluster/controller/transition.mu:197)
+ * (spec/cluster/controller/transition.mu:198)
  */
 function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
   return state.ringProtocol >= deadManProtocol &&
@@ -4278,7 +4351,7 @@ function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:204 */
+/** spec/cluster/controller/transition.mu:205 */
 function planInput(x: ControllerReading): PlanInput {
   const { state } = x
   return PlanInput$({
@@ -4302,23 +4375,23 @@ function planInput(x: ControllerReading): PlanInput {
 
 /**
  * A timeout that is not positive counts as that of an operation without one.
- * (spec/cluster/controller/transition.mu:282)
+ * (spec/cluster/controller/transition.mu:284)
  */
 function fencingTimeout(x: ControllerReading): number {
   const given2 = durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000))
   return given2 > 0 ? given2 : defaultOperationTimeout
 }
 
-/** spec/cluster/controller/transition.mu:287 */
+/** spec/cluster/controller/transition.mu:289 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:289:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:291:13').name,
     action,
     timeout: fencingTimeout(x),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:292:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:294:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -4330,7 +4403,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:298)
+ * (spec/cluster/controller/transition.mu:300)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -4391,42 +4464,42 @@ const sites: readonly Site[] = [
   /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 86, column: 5, text: 'roles := roles - (fenced - { self })', field: 'roles' },
   /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 87, column: 5, text: 'fenced := {}', field: 'fenced' },
   /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 108, column: 8, text: 'doubted != {}' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 10, text: 'n == self' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 12, text: 'n == self' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 5, text: 'become Acting', field: 'phase' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'tracksSurvivors()' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'n in members' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 179, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 8, text: 'awaitingNodes' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 205, column: 8, text: 'quorum()' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 206, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 207, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 208, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 133, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 10, text: 'n == self' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 12, text: 'n == self' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 5, text: 'become Acting', field: 'phase' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 8, text: 'tracksSurvivors()' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 10, text: 'n in members' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 165, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 173, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 174, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 175, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 176, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 180, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 184, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 8, text: 'awaitingNodes' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 185, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 186, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 206, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 207, column: 8, text: 'quorum()' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 208, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 209, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 210, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
   /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 21, column: 29, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
   /* 53 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 25, column: 8, text: 'config.awaitsSaves and not members subset companions' },
   /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 27, column: 7, text: 'companions := members', field: 'companions' },
   /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 28, column: 7, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
   /* 56 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 31, column: 8, text: 'unsavedSighting != None and not ringNodesOf(replica.cluster) subset members' },
   /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 32, column: 7, text: 'reportAwaitsSave := true', field: 'reportAwaitsSave' },
-  /* 58 */ { kind: 'assign', file, line: 318, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 58 */ { kind: 'assign', file, line: 320, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
   /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 61 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
@@ -4533,250 +4606,259 @@ const sites: readonly Site[] = [
   /* 162 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
   /* 163 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
   /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 198 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
-  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 205 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 210 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 215 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 217 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 225 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
-  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'planned == None' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'plan.begins' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket]' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'vacant[ticket] and not done' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 255 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 256 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
-  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 268 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 273 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 364, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 276 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 369, column: 29, text: 'exposed' },
-  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 369, column: 43, text: 'Some(h) == place()' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 376, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'released := true', field: 'released' },
-  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 388, column: 8, text: 'Some(host) == place()' },
-  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 388, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 286 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 287 */ { kind: 'assign', file, line: 217, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 288 */ { kind: 'assign', file, line: 218, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 289 */ { kind: 'assign', file, line: 220, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'self in keys(reports)' },
-  /* 303 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 308 */ { kind: 'where', file, line: 229, column: 41, text: 'theirs == ring and from in members' },
-  /* 309 */ { kind: 'assign', file, line: 230, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 310 */ { kind: 'if', file, line: 231, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 311 */ { kind: 'if', file, line: 232, column: 12, text: 'members subset keys(reports)' },
-  /* 312 */ { kind: 'where', file, line: 234, column: 44, text: 'theirs == ring' },
-  /* 313 */ { kind: 'assign', file, line: 234, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 314 */ { kind: 'where', file, line: 235, column: 34, text: 'theirs == ring' },
-  /* 315 */ { kind: 'assign', file, line: 235, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 316 */ { kind: 'where', file, line: 236, column: 40, text: 'theirs == ring' },
-  /* 317 */ { kind: 'assign', file, line: 236, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 318 */ { kind: 'where', file, line: 237, column: 35, text: 'theirs == ring' },
-  /* 319 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
-  /* 320 */ { kind: 'assign', file, line: 238, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 321 */ { kind: 'where', file, line: 239, column: 28, text: 'from in keys(reports)' },
-  /* 322 */ { kind: 'assign', file, line: 239, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 323 */ { kind: 'where', file, line: 240, column: 42, text: 'from in keys(reports)' },
-  /* 324 */ { kind: 'assign', file, line: 240, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 325 */ { kind: 'where', file, line: 245, column: 35, text: 'done and from in keys(reports)' },
-  /* 326 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 327 */ { kind: 'if', file, line: 247, column: 12, text: 'from in roleReports and node != from' },
-  /* 328 */ { kind: 'assign', file, line: 248, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 329 */ { kind: 'if', file, line: 250, column: 12, text: 'from == self' },
-  /* 330 */ { kind: 'assign', file, line: 250, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 331 */ { kind: 'where', file, line: 252, column: 42, text: 'theirs == ring' },
-  /* 332 */ { kind: 'where', file, line: 253, column: 42, text: 'theirs == ring' },
-  /* 333 */ { kind: 'if', file, line: 253, column: 63, text: 'fencer == self' },
-  /* 334 */ { kind: 'where', file, line: 256, column: 30, text: 'from in keys(reports)' },
-  /* 335 */ { kind: 'where', file, line: 266, column: 35, text: 'done' },
-  /* 336 */ { kind: 'where', file, line: 267, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 337 */ { kind: 'assign', file, line: 268, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 338 */ { kind: 'where', file, line: 271, column: 34, text: 'done' },
-  /* 339 */ { kind: 'where', file, line: 272, column: 28, text: 'not unfencingFailed' },
-  /* 340 */ { kind: 'assign', file, line: 273, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 341 */ { kind: 'where', file, line: 277, column: 28, text: 'from in keys(reports)' },
-  /* 342 */ { kind: 'assign', file, line: 278, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 343 */ { kind: 'where', file, line: 281, column: 42, text: 'theirs == ring' },
-  /* 344 */ { kind: 'where', file, line: 282, column: 42, text: 'theirs == ring' },
-  /* 345 */ { kind: 'if', file, line: 282, column: 63, text: 'fencer == self' },
-  /* 346 */ { kind: 'where', file, line: 285, column: 30, text: 'from in keys(reports)' },
-  /* 347 */ { kind: 'if', file, line: 287, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 348 */ { kind: 'assign', file, line: 289, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 349 */ { kind: 'assign', file, line: 292, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 350 */ { kind: 'where', file, line: 294, column: 42, text: 'theirs == ring' },
-  /* 351 */ { kind: 'where', file, line: 295, column: 35, text: 'theirs == ring' },
-  /* 352 */ { kind: 'where', file, line: 297, column: 40, text: 'theirs == ring' },
-  /* 353 */ { kind: 'assign', file, line: 306, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 354 */ { kind: 'assign', file, line: 307, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 361 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 363 */ { kind: 'when', file, line: 327, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 364 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 365 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
-  /* 366 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 367 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 368 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
-  /* 372 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 374 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 379 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 382 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 386 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 387 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
-  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 390 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
-  /* 392 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
-  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 22, column: 10, text: 'deletions != {} and ringProtocol >= deletionProtocol', reason: 'there is nothing to report' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 28, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 29, column: 5, text: 'replica.cluster.cib := withDeletions( replica.cluster.cib, if ringProtocol >= deletionProtocol then deletions else {} )', field: 'replica' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 36, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
+  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 67, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
+  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and not underWay()' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 211 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'aborted and not underWay()' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'aborted' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'due := {}', field: 'due' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 92, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 94, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 216 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'next != []' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 104, column: 10, text: 'size(absent) >= size(members)' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 5, text: 'due := {}', field: 'due' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 122, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 221 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 133, column: 21, text: 'isFull(h)' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 133, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 223 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 143, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 152, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 231 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 170, column: 11, text: 'unblockedLasting() != {}' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'requests == {}' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'planned == None' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'plan.begins' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 10, text: 'vacant[ticket]' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 10, text: 'vacant[ticket] and not done' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 261 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 273, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 309, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 312, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 315, column: 8, text: 'h in remotes' },
+  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 8, text: 'route != None' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 320, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 270 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 324, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 325, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 340, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 351, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 352, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 362, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 365, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 366, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 282 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 371, column: 29, text: 'exposed' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 371, column: 43, text: 'Some(h) == place()' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 376, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 378, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 379, column: 9, text: 'released := true', field: 'released' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 390, column: 8, text: 'Some(host) == place()' },
+  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 390, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 395, column: 8, text: 'Some(host) == place()' },
+  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 395, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 291 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 402, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 292 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 404, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 293 */ { kind: 'assign', file, line: 218, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 294 */ { kind: 'assign', file, line: 219, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 295 */ { kind: 'assign', file, line: 221, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 8, text: 'self in keys(reports)' },
+  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 310 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 312 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 314 */ { kind: 'where', file, line: 230, column: 41, text: 'theirs == ring and from in members' },
+  /* 315 */ { kind: 'assign', file, line: 231, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 316 */ { kind: 'if', file, line: 232, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 317 */ { kind: 'if', file, line: 233, column: 12, text: 'members subset keys(reports)' },
+  /* 318 */ { kind: 'where', file, line: 235, column: 44, text: 'theirs == ring' },
+  /* 319 */ { kind: 'assign', file, line: 235, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 320 */ { kind: 'where', file, line: 236, column: 34, text: 'theirs == ring' },
+  /* 321 */ { kind: 'assign', file, line: 236, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 322 */ { kind: 'where', file, line: 237, column: 40, text: 'theirs == ring' },
+  /* 323 */ { kind: 'assign', file, line: 237, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 324 */ { kind: 'where', file, line: 238, column: 43, text: 'theirs == ring' },
+  /* 325 */ { kind: 'assign', file, line: 238, column: 61, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 326 */ { kind: 'where', file, line: 239, column: 35, text: 'theirs == ring' },
+  /* 327 */ { kind: 'where', file, line: 240, column: 40, text: 'theirs == ring' },
+  /* 328 */ { kind: 'assign', file, line: 240, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 329 */ { kind: 'where', file, line: 241, column: 28, text: 'from in keys(reports)' },
+  /* 330 */ { kind: 'assign', file, line: 241, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 331 */ { kind: 'where', file, line: 242, column: 42, text: 'from in keys(reports)' },
+  /* 332 */ { kind: 'assign', file, line: 242, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 333 */ { kind: 'where', file, line: 247, column: 35, text: 'done and from in keys(reports)' },
+  /* 334 */ { kind: 'assign', file, line: 248, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 335 */ { kind: 'if', file, line: 249, column: 12, text: 'from in roleReports and node != from' },
+  /* 336 */ { kind: 'assign', file, line: 250, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 337 */ { kind: 'if', file, line: 252, column: 12, text: 'from == self' },
+  /* 338 */ { kind: 'assign', file, line: 252, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 339 */ { kind: 'where', file, line: 254, column: 42, text: 'theirs == ring' },
+  /* 340 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
+  /* 341 */ { kind: 'if', file, line: 255, column: 63, text: 'fencer == self' },
+  /* 342 */ { kind: 'where', file, line: 258, column: 30, text: 'from in keys(reports)' },
+  /* 343 */ { kind: 'where', file, line: 268, column: 35, text: 'done' },
+  /* 344 */ { kind: 'where', file, line: 269, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 345 */ { kind: 'assign', file, line: 270, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 346 */ { kind: 'where', file, line: 273, column: 34, text: 'done' },
+  /* 347 */ { kind: 'where', file, line: 274, column: 28, text: 'not unfencingFailed' },
+  /* 348 */ { kind: 'assign', file, line: 275, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 349 */ { kind: 'where', file, line: 279, column: 28, text: 'from in keys(reports)' },
+  /* 350 */ { kind: 'assign', file, line: 280, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 351 */ { kind: 'where', file, line: 283, column: 42, text: 'theirs == ring' },
+  /* 352 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
+  /* 353 */ { kind: 'if', file, line: 284, column: 63, text: 'fencer == self' },
+  /* 354 */ { kind: 'where', file, line: 287, column: 30, text: 'from in keys(reports)' },
+  /* 355 */ { kind: 'if', file, line: 289, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 356 */ { kind: 'assign', file, line: 291, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 357 */ { kind: 'assign', file, line: 294, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 358 */ { kind: 'where', file, line: 296, column: 42, text: 'theirs == ring' },
+  /* 359 */ { kind: 'where', file, line: 297, column: 35, text: 'theirs == ring' },
+  /* 360 */ { kind: 'where', file, line: 299, column: 40, text: 'theirs == ring' },
+  /* 361 */ { kind: 'assign', file, line: 308, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 362 */ { kind: 'assign', file, line: 309, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 363 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 368 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 371 */ { kind: 'when', file, line: 329, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 372 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 373 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
+  /* 374 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 375 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 376 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 377 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 379 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
+  /* 380 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 382 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 387 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 388 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 390 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
+  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 399 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
+  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 402 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
+  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
   state: [
     { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: true },
+    { name: 'deletions', shape: { kind: 'set', of: DeletionShape }, durable: true },
     { name: 'replica', shape: ReplicaShape, durable: false },
     { name: 'asOf', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
     { name: 'ringProtocol', shape: { kind: 'int' }, durable: false },
@@ -4901,7 +4983,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:76 */
+/** spec/cluster/controller.mu:77 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -4972,7 +5054,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'ca52c3889502e2d0d82a846d5a087b1d5612a10afac36ce1bcab392cdf785e70',
+  hash: 'b6b6c239d2cd9bcb9e84ab1eed69c4a00fa48f0c562071cc19ad7fbb80a24149',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

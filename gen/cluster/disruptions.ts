@@ -847,7 +847,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '13561469263b35b0878d9cae91a4c8c586c4b5a999bbc41850edd4d30fe81ccc',
+  hash: '43867092a31efcbea1823458bec8c2638f020b37602670755ac2e7e0dead3c72',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'afa82af32915274de84e43a51ab65751217cf411e57013f8af9a009937d2619f',
+  hash: 'a6966e2b5e49d2b3a567d3fcd1eff4f1c52432588e27eb827e8803f6e1a54449',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -477,7 +477,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b39b9a170e0367bbc4c94e3170f752459e22eb44df37b7d571cc51278dcc448e',
+  hash: 'f4bda2be7f33c214338bcca40ae163bed494547912c58849fe18a84ab5b52da7',
   config: settings.fields,
   phases: [],
   state: rules.state,

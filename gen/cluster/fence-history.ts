@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '6fca8f9d113217ac2bd2a6b6e61d0650a8e295b003358995ee49cf4849c81d1d',
+  hash: 'a416926ab135291c034723d4edbd1a47816d9745fe367fa5a5817b7b16778cb8',
   config: settings.fields,
   phases: [],
   state: rules.state,

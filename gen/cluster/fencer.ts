@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'cfe6a1ec831b683648ab77d8735e56f266cc30a8f1e2c11ef30253a16035fc19',
+  hash: '1551149f1261fdd89bfa29de18f536e87a6b67f89b9ebe72f0e9c6534dc860aa',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -428,7 +428,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '1dd3d7564cbb85ddbd24251ea9630e827ad2c02539ace0c528224200c05013d9',
+  hash: 'f6ca883bb327ceb4b0b999fed123419762ace6657ce144e996c7b7e64bad6822',
   config: settings.fields,
   phases: [],
   state: rules.state,

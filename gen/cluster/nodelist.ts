@@ -561,7 +561,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '41b144b4aeaeec9e5c718af8459a2950207797be223477e46da6311190f827a0',
+  hash: '7a97f76b78dfc47b0b4a83353bffb952f232e0ed5d517ae6cd1d87f871255a27',
   config: settings.fields,
   phases: [],
   state: rules.state,

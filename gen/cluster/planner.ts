@@ -48,6 +48,7 @@ import {
   withoutFailedStops,
   withoutFencing,
 } from '../cluster/planner/dead-man.ts'
+import { inFormerOrder } from '../cluster/planner/former-order.ts'
 import { withHiddenRoles } from '../cluster/planner/hidden-roles.ts'
 import { promotionRetry, withPromotionsPaused } from '../cluster/planner/promotions.ts'
 import { type Replan, ReplanShape } from '../cluster/planner/replanning.ts'
@@ -109,7 +110,7 @@ const { itemAt, replaceAt } = partialOps(file)
  * - `urgent`: a ticket is lost while actions are in flight, or while the cluster is `startingUp` and waits for its nodes.
  * - `hasLeftovers`: a member has yet to probe a resource that its previous daemon may have left active.
  *
- * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:42)
+ * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:43)
  */
 export type PlanInput = Rec & {
   readonly cluster: Cluster
@@ -135,7 +136,7 @@ export type PlanInput = Rec & {
  * - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
  * - `bypassesFencing`: the steps are those of `cluster/planner/dead-man`, whose graph says nothing about unclean nodes.
  * - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
- * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:80)
+ * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:81)
  */
 export type TransitionPlan = Rec & {
   readonly steps: SortedMap<number, Step>
@@ -237,7 +238,7 @@ const TransitionPlan$ = maker<TransitionPlan>(
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const Passes$ = maker<Deed>('kind')
 
-/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:61) */
+/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:62) */
 export function idleInput(cib: Cib): PlanInput {
   return PlanInput$({
     cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
@@ -258,7 +259,7 @@ export function idleInput(cib: Cib): PlanInput {
   })
 }
 
-/** spec/cluster/planner.mu:94 */
+/** spec/cluster/planner.mu:95 */
 export function planTransition(input2: PlanInput): TransitionPlan {
   const plan = regularPlan(input2)
   const isStuck = input2.protocol >= deadManProtocol &&
@@ -266,7 +267,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
   return isStuck ? stoppingUnfenced(plan, input2) : plan
 }
 
-/** Replaces a plan by the stops for a lost ticket, if any can begin. (spec/cluster/planner.mu:102) */
+/** Replaces a plan by the stops for a lost ticket, if any can begin. (spec/cluster/planner.mu:103) */
 export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): TransitionPlan {
   const cib = withoutFencing(schedulerInput(regular.cluster.cib, alter(input2, { urgent: true })))
   const transition = scheduleWithoutDeadlock(assumingActive(cib))
@@ -298,7 +299,7 @@ export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): Tr
   })
 }
 
-/** spec/cluster/planner.mu:126 */
+/** spec/cluster/planner.mu:127 */
 export function regularPlan(input2: PlanInput): TransitionPlan {
   const cluster = withLocks(input2.cluster, input2.locks)
   const cib = schedulerInput(cluster.cib, input2)
@@ -328,7 +329,8 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
       ),
     })
   }
-  const wanted = input2.urgent ? urgentSteps(graph, input2.earlier, cib) : withoutUnsafeRecoveries(graph, work)
+  const ordered = inFormerOrder(graph, work)
+  const wanted = input2.urgent ? urgentSteps(ordered, input2.earlier, cib) : withoutUnsafeRecoveries(ordered, work)
   if (input2.urgent &&
     !input2.startingUp &&
     !pairs(wanted).some(([id, s]) => id >= 0 && !same(s.deed, Passes$({ kind: 'Passes' })))) {
@@ -383,7 +385,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
 
 /**
  * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
- * (spec/cluster/planner.mu:180)
+ * (spec/cluster/planner.mu:182)
  */
 export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
   if (size(input2.doubted) === 0) {
@@ -399,12 +401,12 @@ export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string>
   return union(configured, intersect(input2.doubted, keysOf(input2.memory.unverified)))
 }
 
-/** spec/cluster/planner.mu:188 */
+/** spec/cluster/planner.mu:190 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:192 */
+/** spec/cluster/planner.mu:194 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
@@ -419,9 +421,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '205:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '207:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '206:37'), history), '206:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '208:37'), history), '208:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -434,7 +436,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:220) */
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:222) */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -445,7 +447,7 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
 
 /**
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:227)
+ * (spec/cluster/planner.mu:229)
  */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -455,7 +457,7 @@ export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: 
 
 /**
  * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:232)
+ * (spec/cluster/planner.mu:234)
  */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
@@ -480,7 +482,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:248) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:250) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -503,13 +505,13 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:264 */
+/** spec/cluster/planner.mu:266 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:267 */
+/** spec/cluster/planner.mu:269 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -534,7 +536,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:289)
+ * (spec/cluster/planner.mu:291)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -565,7 +567,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:310 */
+/** spec/cluster/planner.mu:312 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

@@ -1399,7 +1399,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'eaf4d555420a1ba1c47b4d2a953a40a9b06f5d66529a1a5532a1608a8c83ba9d',
+  hash: 'd411079734b72e4a72051c0f48019262446fb2e1791342e11cd553bb12ebe5d6',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

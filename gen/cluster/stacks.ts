@@ -317,7 +317,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '76b72ff23edd61aa50a05f87926ccce402ba12e634d22a7a4e772e6e460319df',
+  hash: '2bf3d0e9fab365a6e10afe223f608b28573d9d064c65d072cd5663883a41b7a9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,7 +1,9 @@
 // Written by `npm run gen` from spec/policy/cib.mu. Do not edit.
 
+import { emptySet, first, has } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import type { List, Rec, SortedMap, SortedSet } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet } from '../../src/core/value.ts'
 import { type DateExpression, DateExpressionShape, type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } from '../policy/values.ts'
 
@@ -9,6 +11,9 @@ import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } 
  * The scheduler's input: a parsed CIB. A node is referred to by its index in name order. A resource is referred to by its index
  * in configuration order, in which members follow their parent.
  */
+
+const file = 'spec/policy/cib.mu'
+const { valueAt } = partialOps(file)
 
 /** The variant of a resource. (spec/policy/cib.mu:8) */
 export type Sort = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
@@ -201,10 +206,30 @@ export type Calendar = Rec & {
   readonly time: LocalTime
 }
 
+/** The stop or the demotion of all instances of a primitive. (spec/policy/cib.mu:128) */
+export type Lowering = Rec & { readonly name: string; readonly task: string }
+
+/**
+ * A change that has deleted resources which may still be active (see `cluster/deletions`).
+ *
+ * - `operations`: the deleted primitives, each with its former stop and demote operations.
+ * - `awaits`: for each lowering, those that had to end before it.
+ * - `created`: the primitives that the change has added. They may be the deleted ones under other names.
+ * - `deferred`: the remaining primitives that may need what the deleted ones occupy.
+ * - `tickets`: the tickets on which the deleted ones depended. (spec/policy/cib.mu:136)
+ */
+export type Deletion = Rec & {
+  readonly operations: SortedMap<string, List<Operation>>
+  readonly awaits: SortedMap<Lowering, SortedSet<Lowering>>
+  readonly created: SortedSet<string>
+  readonly deferred: SortedSet<string>
+  readonly tickets: SortedSet<string>
+}
+
 /**
  * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
  * its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that a CIB which an earlier release has stored keeps its format.
- * (spec/policy/cib.mu:129)
+ * `Deleted` comes first, and only in the controller's replica. (spec/policy/cib.mu:146)
  */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
@@ -214,10 +239,11 @@ export type Constraint =
   | Rec & { readonly kind: 'Needs'; readonly _1: Ticket }
   | Rec & { readonly kind: 'Unowned'; readonly _1: Ticket }
   | Rec & { readonly kind: 'DateRules'; readonly _1: Calendar }
+  | Rec & { readonly kind: 'Deleted'; readonly _1: SortedSet<Deletion> }
 
 /**
  * `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
- * (spec/policy/cib.mu:139)
+ * (spec/policy/cib.mu:157)
  */
 export type Cib = Rec & {
   readonly now: number
@@ -468,6 +494,26 @@ export const CalendarShape: RecordShape = {
   ],
 }
 
+export const LoweringShape: RecordShape = {
+  kind: 'record',
+  name: 'Lowering',
+  tag: false,
+  fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'task', shape: { kind: 'text' } }],
+}
+
+export const DeletionShape: RecordShape = {
+  kind: 'record',
+  name: 'Deletion',
+  tag: false,
+  fields: [
+    { name: 'operations', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'list', of: OperationShape } } },
+    { name: 'awaits', shape: { kind: 'map', key: LoweringShape, of: { kind: 'set', of: LoweringShape } } },
+    { name: 'created', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'deferred', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'tickets', shape: { kind: 'set', of: { kind: 'text' } } },
+  ],
+}
+
 export const ConstraintShape: EnumShape = {
   kind: 'enum',
   name: 'Constraint',
@@ -479,6 +525,7 @@ export const ConstraintShape: EnumShape = {
     { name: 'Needs', fields: [{ name: '_1', shape: TicketShape }] },
     { name: 'Unowned', fields: [{ name: '_1', shape: TicketShape }] },
     { name: 'DateRules', fields: [{ name: '_1', shape: CalendarShape }] },
+    { name: 'Deleted', fields: [{ name: '_1', shape: { kind: 'set', of: DeletionShape } }] },
   ],
 }
 
@@ -499,4 +546,26 @@ export const CibShape: RecordShape = {
     { name: 'constraints', shape: { kind: 'list', of: ConstraintShape } },
     { name: 'tickets', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'bool' } } },
   ],
+}
+
+/** spec/policy/cib.mu:172 */
+export function deletionsIn(cib: Cib): SortedSet<Deletion> {
+  const it = first(cib.constraints)
+  if (it !== null && it.kind === 'Deleted') {
+    const { _1: deletions } = it
+    return deletions
+  }
+  return emptySet<Deletion>()
+}
+
+/** The stop and demote operations that a deleted resource had. (spec/policy/cib.mu:178) */
+export function formerOperations(cib: Cib, name2: string): List<Operation> {
+  return first(
+    new List<List<Operation>>(
+      deletionsIn(cib).items.filter(one => has(one.operations, name2)).map(
+        one => valueAt(one.operations, name2, '179:10')
+      ),
+    ),
+  ) ??
+    List.of<Operation>()
 }

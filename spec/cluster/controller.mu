@@ -19,6 +19,7 @@
 /// - `replanning`: plans again when `cluster/planner` says so.
 /// - `activation`: passes each start, promotion and migration through `cluster/gate`.
 /// - `roles`: remembers for the gate the highest role that each instance may have.
+/// - `deletions`: remembers how deleted resources have to be stopped.
 /// - `plan-digests`: verifies that all members have the same plan.
 /// - `failed-plans`: survives an error in the planner.
 /// - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
@@ -234,6 +235,7 @@ machine Controller {
       CarriedOver(theirs, carryover) where theirs == ring => carried[from] := carryover
       NeverQuorate(theirs) where theirs == ring => neverQuorate := neverQuorate + { from }
       RolesKnown(theirs, report) where theirs == ring => roleReports[from] := report
+      DeletionsKnown(theirs, known) where theirs == ring => deletions := deletions + known
       CanPlan(theirs, able) where theirs == ring => notePlanner(from, able)
       InDoubt(theirs, resources) where theirs == ring => doubts := doubts + resources
       HasQuorum(now) where from in keys(reports) => reports[from].quorate := now
@@ -346,6 +348,8 @@ machine Controller {
   include cluster/controller/activation
 
   include cluster/controller/roles
+
+  include cluster/controller/deletions
 
   include cluster/controller/plan-digests
 

@@ -4,7 +4,7 @@
 /// Those from `FirstCib` onwards connect the machines of one node. `cluster/controller` describes a normal run.
 
 use totem/types: Ring
-use policy/cib: Cib, ParameterChange
+use policy/cib: Cib, Deletion, ParameterChange
 use policy/dates: LocalTime
 use policy/scheduler: Transition
 use policy/unpack/nodes: isSatellite
@@ -254,6 +254,8 @@ type ControllerMessage as "CibWord" =
   | RolesKnown(ring: Ring, report: RoleReport)
   // Sent before `StateReport` if the sender's last plan has failed, and again once a plan succeeds (`cluster/controller/failed-plans`).
   | CanPlan(ring: Ring, able: bool)
+  // Sent before `StateReport`, unless it is empty: the deleted resources that may still be active (`cluster/controller/deletions`).
+  | DeletionsKnown(ring: Ring, deletions: set<Deletion>)
 
 /// Multicasts a message to all members, including this one.
 signal Announce(msg as "word": ControllerMessage)

@@ -20,6 +20,7 @@ use cluster/outcomes: nodeHistoryOf, withTransientValue
 use cluster/peers: withNodeHistory
 use cluster/planner/bans: withNewcomersBanned
 use cluster/planner/dead-man: hasOperations, outlivesTicket, withFencingOf, withoutFailedStops, withoutFencing
+use cluster/planner/former-order: inFormerOrder
 use cluster/planner/hidden-roles: withHiddenRoles
 use cluster/planner/promotions: PausedPromotions, promotionRetry, withPromotionsPaused
 use cluster/planner/replanning: Replan
@@ -149,8 +150,9 @@ fn regularPlan(input: PlanInput): TransitionPlan {
       replans: [ReplanAtOnce("the graph places resources by fail counts that it clears")]
     }
   }
+  let ordered = inFormerOrder(graph, work)
   // Only a lost ticket is urgent. Otherwise, a failed probe is no reason for a start without quorum.
-  let wanted = if input.urgent then urgentSteps(graph, input.earlier, cib) else withoutUnsafeRecoveries(graph, work)
+  let wanted = if input.urgent then urgentSteps(ordered, input.earlier, cib) else withoutUnsafeRecoveries(ordered, work)
   if input.urgent and not input.startingUp and no id, s in wanted: id >= 0 and s.command != PseudoAction {
     return plan with {
       replans: [ReplanAfterActions("nothing is urgent, so the aborted transition keeps its notifications")]

@@ -36,6 +36,8 @@ const foundingProtocol: int = 10
 const fallbackProtocol: int = 10
 /// From this version on, only the senior member's clock advances the time by which failures expire.
 const seniorClockProtocol: int = 10
+/// From this version on, deleted resources stop in the order of their former constraints.
+const deletionProtocol: int = 10
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

@@ -124,8 +124,25 @@ type SetOrder as "Among" = { order: Order, firstSet: text?, nextSet: text?, neig
 type Ticket = { ticket: text, resource: int, role: int, loss: text }
 /// All date expressions of a CIB, the resources whose parameters depend on one, and the time at which they were evaluated.
 type Calendar = { dates: set<DateExpression>, parameters: set<text>, time: LocalTime }
+/// The stop or the demotion of all instances of a primitive.
+type Lowering = { name: text, task: text }
+/// A change that has deleted resources which may still be active (see `cluster/deletions`).
+///
+/// - `operations`: the deleted primitives, each with its former stop and demote operations.
+/// - `awaits`: for each lowering, those that had to end before it.
+/// - `created`: the primitives that the change has added. They may be the deleted ones under other names.
+/// - `deferred`: the remaining primitives that may need what the deleted ones occupy.
+/// - `tickets`: the tickets on which the deleted ones depended.
+type Deletion = {
+  operations: map<text, list<Operation>>,
+  awaits: map<Lowering, set<Lowering>>,
+  created: set<text>,
+  deferred: set<text>,
+  tickets: set<text>
+}
 /// A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
 /// its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that a CIB which an earlier release has stored keeps its format.
+/// `Deleted` comes first, and only in the controller's replica.
 type Constraint =
   | RscLocation as "Places"(Location)
   | RscColocation as "Together"(ColocationConstraint)
@@ -134,6 +151,7 @@ type Constraint =
   | RscTicket as "Needs"(Ticket)
   | Unowned(Ticket)
   | DateRules(Calendar)
+  | Deleted(set<Deletion>)
 
 /// `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
 type Cib = {
@@ -150,3 +168,12 @@ type Cib = {
   // the granted tickets; the value is true if the ticket is in standby
   tickets: map<text, bool>
 }
+
+fn deletionsIn(cib: Cib): set<Deletion> = match first(cib.constraints) {
+  Some(Deleted(deletions)) => deletions
+  _ => {}
+}
+
+/// The stop and demote operations that a deleted resource had.
+fn formerOperations(cib: Cib, name: text): list<Operation> =
+  first([one.operations[name] for one in deletionsIn(cib) where name in one.operations]) ?? []

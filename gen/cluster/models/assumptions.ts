@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '1009b3e52c4492bef8b40c650386eaa988b9f8d0c1adc046e5dbf33a436da38c',
+  hash: '56ca40022d6fbc76896bc918631d3c56962adf80908d07957e5a34b5165ce3ea',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: '7bf2b07664b4e5f6a92b4b42e7f3933136883498405028e621f8f3ff96fb65c2',
+  hash: 'cb844f0d9ae829d2dee96ce547a993c2df66168248c883122ef73de93cea233c',
   config: settings.fields,
   phases: [],
   state: rules.state,

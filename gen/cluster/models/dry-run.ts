@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '988d0bb623e4cef373f082982cbd2e406c76e7f58bc0268339a4c8e4e66129f6',
+  hash: 'def1c0a44818d4f16c37232a0918604849cfdc669e758f72b2c0e95487712735',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'bfa791f1cc134e199a6b0e396f924f235da03cfe2bff46e06a512b5134589d6b',
+  hash: '30cae27aaf5b7479484d111ba87b1e7800ebc9eabde424c19f036e1c6514e275',
   config: settings.fields,
   phases: [],
   state: rules.state,

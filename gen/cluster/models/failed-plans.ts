@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: '6967928311a8a520aa06b3e3720c78cb445e4188bf3eab7add84d5a91914e787',
+  hash: 'daa88bfa08c884a91d8407fe2688f0e7ef864f00d86020be319c76d07a20a7a5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '5db42a5b421f68b8e78275070348dee2d51858cb2d8433b05e3a2aff505d7b19',
+  hash: 'c7ee269cc7347d1fec62f78a115de54de6d577900a3e89a01e7b5710aaf8010a',
   config: settings.fields,
   phases: [],
   state: rules.state,

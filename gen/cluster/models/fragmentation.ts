@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'bee2f3c70c7546babe4131a7b2dfb1e92d865d0afe4062b686d9572f18b9203f',
+  hash: '917db943ae351ff775b988313921ac5de01749af153fee17f379ff22c1e53e06',
   config: settings.fields,
   phases: [],
   state: rules.state,

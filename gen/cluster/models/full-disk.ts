@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '760d9ea0bc0ba94f3adb9b35c01ede40f052d56bc9823d685279498300825c65',
+  hash: 'c72f271c31f7fd4848995b8d75aef2af30e0558886ea913f02b9801a1d963be6',
   config: settings.fields,
   phases: [],
   state: rules.state,

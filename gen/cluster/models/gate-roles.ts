@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'eeb7a8b9cbe3e18c47ee6851b64c59fe741d68fbf8341dfde90310b8dd209be1',
+  hash: '0a378f33ba625427fee841cbb5756093cd01ca898042fd116e14628d50bea0c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '7806ec2d3104bfad97b6d9ea22d3d821528b83e473ee0f2d4912c7c51273ff70',
+  hash: '1abc39a1e9cab1a746754a4463b124844dcc8bb5d22c85f041f726b1af02d884',
   config: settings.fields,
   phases: [],
   state: rules.state,

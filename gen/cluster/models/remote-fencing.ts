@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '87addda2dc29f7e320a91829e984fe431594fed510d2945959cb39aec0a9f30f',
+  hash: 'd2bf830faab1bd41d5f22491094fc4843ce6859231e7af7662946d9185086efc',
   config: settings.fields,
   phases: [],
   state: rules.state,

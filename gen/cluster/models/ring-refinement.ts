@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '2cd66bcfcd2cf94feedc9f7ab27347f8e774e006d3d7ef77ede300c153fe2744',
+  hash: '9ab7dc201f6a3af7cfb5097a6f8936ba0789dd4c80dd0c11c23e51c2f5fb8ed5',
   config: settings.fields,
   phases: [],
   state: rules.state,

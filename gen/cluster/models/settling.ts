@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '0a6b84edbbc3cc28ab82149c6179d88ae4765b7b66573dc0340bc8f17e4ccc74',
+  hash: '09db6e247bd96b3ce74476e65879721ac3f422db26921a62a05ae6d2fcf882cd',
   config: settings.fields,
   phases: [],
   state: rules.state,

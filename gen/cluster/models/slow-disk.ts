@@ -251,7 +251,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: '0d50cc063d077107010a9b5ec5589b4d0c086e7046b26b0e08f646c4dc340fbf',
+  hash: 'a859714f9ea3e926131a7e4491709ab7ee1bbbc0f26f455b7771f02bb1713ee5',
   config: settings.fields,
   phases: [],
   state: rules.state,

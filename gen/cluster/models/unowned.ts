@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'c9c2a04f78fc1d7246672108f911c3701f0d7db26c81f1dbca1cab278f2601a8',
+  hash: '917b1a48c910cd51a4ceac3f7526dd361db18bef42eedde08f7b5a07f768de47',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '6115789975374c646b6bc7098d10d45cfa94a4738d7f08edad0ce82ed92d90e7',
+  hash: '36371f5cd39bf667610d7b08fd1fcce204f22940c0d9397bd659ead5013d1b5a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -36,11 +36,27 @@ import { type Instance, type Job, jobFor, nodeHistoryOf } from '../../cluster/ou
 import { activeIn, isOnline } from '../../cluster/peers.ts'
 import { type PlanInput, hostsAmong } from '../../cluster/planner.ts'
 import { withHiddenRoles } from '../../cluster/planner/hidden-roles.ts'
-import { type Lowering, closureOf, inStopOrder, lowerings, stopOrderOf } from '../../cluster/planner/stop-order.ts'
+import {
+  type StopOrder,
+  closureOf,
+  inStopOrder,
+  lowerings,
+  relate,
+  stopOrderOf,
+} from '../../cluster/planner/stop-order.ts'
 import { lineage } from '../../cluster/recovery.ts'
 import { type Deed, type Step, defaultOperationTimeout } from '../../cluster/steps.ts'
 import { dependencies, dependents, mayHave, underDeadman } from '../../cluster/ticket-loss.ts'
-import { type Cib, CibShape, type History, type NodeEntry, type Outcome, type Ticket } from '../../policy/cib.ts'
+import {
+  type Cib,
+  CibShape,
+  type History,
+  type Lowering,
+  type NodeEntry,
+  type Outcome,
+  type Ticket,
+  deletionsIn,
+} from '../../policy/cib.ts'
 import {
   effectiveExitCode,
   exitFailedPromoted,
@@ -52,6 +68,7 @@ import {
   taskStop,
 } from '../../policy/ocf.ts'
 import { type Options, OptionsShape, type Policy, promoted } from '../../policy/state.ts'
+import { orphanEntry } from '../../policy/unpack/history.ts'
 import { attributesOf } from '../../policy/unpack/nodes.ts'
 import { optionsOf } from '../../policy/unpack/options.ts'
 import { type Value, ValueShape, boolValue, durationValue, merged, textValue } from '../../policy/values.ts'
@@ -68,7 +85,7 @@ const { itemAt, range, valueAt } = partialOps(file)
 
 /**
  * A CIB with its options, and the index and the meta-attributes of each primitive.
- * (spec/cluster/planner/fallback.mu:24)
+ * (spec/cluster/planner/fallback.mu:25)
  */
 export type Outline = Rec & {
   readonly cib: Cib
@@ -111,18 +128,18 @@ const History$ = maker<History>(
 
 const Policy$Ignore$Freeze = setOf<Policy>(['Ignore', 'Freeze'])
 
-/** spec/cluster/planner/fallback.mu:26 */
+/** spec/cluster/planner/fallback.mu:27 */
 export function outlineOf(cib: Cib): Outline {
   const entries = mapOf<string, number>(
-    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '27:82').sort === 'Primitive').map(
-      e => [itemAt(cib.resources, e, '27:19').name, e] as const
+    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '28:82').sort === 'Primitive').map(
+      e => [itemAt(cib.resources, e, '28:19').name, e] as const
     ),
   )
   const meta = mapValues(entries, e2 => metaAttributes(cib, lineage(cib, e2)))
   return Outline$({ cib, options: optionsOf(cib), entries, meta })
 }
 
-/** spec/cluster/planner/fallback.mu:32 */
+/** spec/cluster/planner/fallback.mu:33 */
 export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
   const cib = withHiddenRoles(
     input2.cluster.cib,
@@ -130,13 +147,20 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
     input2.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
   )
   const outline = outlineOf(cib)
-  const order = stopOrderOf(cib)
+  let order: StopOrder = stopOrderOf(cib)
+  for (const deletion of deletionsIn(cib).items) {
+    for (const [one, others] of pairs(deletion.awaits)) {
+      if (has(deletion.operations, one.name)) {
+        order = alter(order, { awaits: relate(order.awaits, setOf<Lowering>([one]), others) })
+      }
+    }
+  }
   const forTickets = closureOf(order.entails, lostWithTickets(cib))
   const due = mapOf<number, SortedSet<Lowering>>(
-    indices(cib.nodes).items.filter(h => isOnline(itemAt(cib.nodes, h, '40:20'))).map(
+    indices(cib.nodes).items.filter(h => isOnline(itemAt(cib.nodes, h, '46:20'))).map(
       h => [
         h,
-        input2.startingUp ? forTickets : union(forTickets, dueOn(outline, itemAt(cib.nodes, h, '38:77'))),
+        input2.startingUp ? forTickets : union(forTickets, dueOn(outline, itemAt(cib.nodes, h, '44:77'))),
       ] as const
     ),
   )
@@ -156,22 +180,22 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
       held = union(held, setOf<Lowering>([lowering]))
     }
     for (const h3 of pairs(due).filter(([h2, some2]) => has(some2, lowering)).map(([h2, some2]) => h2)) {
-      for (const job of probesDue(outline, itemAt(cib.nodes, h3, '56:37'), lowering).items) {
+      for (const job of probesDue(outline, itemAt(cib.nodes, h3, '62:37'), lowering).items) {
         steps = addStep(steps, Runs$({ kind: 'Runs', host: h3, job }), emptySet<number>())
         held = union(held, setOf<Lowering>([lowering]))
         occupied = union(occupied, setOf<number>([h3]))
       }
-      for (const history of holders(outline, itemAt(cib.nodes, h3, '61:39'), lowering).items) {
+      for (const history of holders(outline, itemAt(cib.nodes, h3, '67:39'), lowering).items) {
         occupied = union(occupied, setOf<number>([h3]))
         if (isBusy(history) || hasFailedStop(history) && !has(forTickets, lowering)) {
           held = union(held, setOf<Lowering>([lowering]))
-        } else if (!meets(awaited, held) && taskFor(history, lowering, valueAt(due, h3, '65:73')) !== '') {
+        } else if (!meets(awaited, held) && taskFor(history, lowering, valueAt(due, h3, '71:73')) !== '') {
           steps = addStep(
             steps,
             Runs$({
               kind: 'Runs',
               host: h3,
-              job: timedJob(outline, history, taskFor(history, lowering, valueAt(due, h3, '68:94'))),
+              job: timedJob(outline, history, taskFor(history, lowering, valueAt(due, h3, '74:94'))),
             }),
             earlier,
           )
@@ -179,13 +203,13 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
       }
     }
     ends = put(ends, lowering, size(steps))
-    steps = addStep(steps, Passes$({ kind: 'Passes' }), union(earlier, toSet(range(firstId, size(steps) - 1, '75:50'))))
+    steps = addStep(steps, Passes$({ kind: 'Passes' }), union(earlier, toSet(range(firstId, size(steps) - 1, '81:50'))))
   }
   if (size(occupied) === 0) {
     steps = emptyMap<number, Step>()
   }
   for (const h4 of without(keysOf(due), occupied).items) {
-    if (isLeaving(itemAt(cib.nodes, h4, '79:18')) && !input2.urgent) {
+    if (isLeaving(itemAt(cib.nodes, h4, '85:18')) && !input2.urgent) {
       steps = addStep(steps, Releases$({ kind: 'Releases', host: h4 }), emptySet<number>())
     }
   }
@@ -194,13 +218,13 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
     indices(cib.nodes).items.filter(h5 => mustBeFenced(outline, input2, h5)),
     h5 => [h5 === cib.coordinator, h5],
   )) {
-    const others = h6 === cib.coordinator ? toSet(range(firstFencing, size(steps) - 1, '84:69')) : emptySet<number>()
-    steps = addStep(steps, Fences$({ kind: 'Fences', host: h6, action: outline.options.fenceAction }), others)
+    const others2 = h6 === cib.coordinator ? toSet(range(firstFencing, size(steps) - 1, '90:69')) : emptySet<number>()
+    steps = addStep(steps, Fences$({ kind: 'Fences', host: h6, action: outline.options.fenceAction }), others2)
   }
   return steps
 }
 
-/** spec/cluster/planner/fallback.mu:90 */
+/** spec/cluster/planner/fallback.mu:96 */
 export function addStep(
   steps: SortedMap<number, Step>,
   command: Deed,
@@ -214,7 +238,7 @@ export function addStep(
 
 /**
  * A ticket on standby is still held, and is not handed over without a plan.
- * (spec/cluster/planner/fallback.mu:97)
+ * (spec/cluster/planner/fallback.mu:103)
  */
 export function lostWithTickets(cib: Cib): SortedSet<Lowering> {
   let all: SortedSet<Lowering> = emptySet<Lowering>()
@@ -224,20 +248,20 @@ export function lostWithTickets(cib: Cib): SortedSet<Lowering> {
   return all
 }
 
-/** spec/cluster/planner/fallback.mu:109 */
+/** spec/cluster/planner/fallback.mu:115 */
 export function isLeaving(node: NodeEntry): boolean {
   return boolValue(attributesOf(node), 'shutdown', false)
 }
 
-/** The lowerings on a node for other reasons than a ticket. (spec/cluster/planner/fallback.mu:112) */
+/** The lowerings on a node for other reasons than a ticket. (spec/cluster/planner/fallback.mu:118) */
 export function dueOn(outline: Outline, node: NodeEntry): SortedSet<Lowering> {
   const policy = outline.options.policy
   const withoutQuorum = setOf<string>(
     pairs(outline.entries).filter(
       ([name2, e]) => !outline.cib.quorate &&
         !among<Policy>(policy, 'Ignore', 'Freeze') &&
-        itemAt(outline.cib.resources, e, '119:11').class !== 'stonith' &&
-        textValue(valueAt(outline.meta, name2, '120:21'), 'requires', '') !== 'nothing'
+        itemAt(outline.cib.resources, e, '125:11').class !== 'stonith' &&
+        textValue(valueAt(outline.meta, name2, '126:21'), 'requires', '') !== 'nothing'
     ).map(([name2, e]) => name2),
   )
   const deleted = without(setOf<string>(activeIn(nodeHistoryOf(node)).items.map(h => h.name)), keysOf(outline.entries))
@@ -250,12 +274,12 @@ export function dueOn(outline: Outline, node: NodeEntry): SortedSet<Lowering> {
   )
 }
 
-/** spec/cluster/planner/fallback.mu:129 */
+/** spec/cluster/planner/fallback.mu:135 */
 export function isPromotable(outline: Outline, name2: string): boolean {
   return boolValue(get(outline.meta, name2) ?? emptyMap<string, Value>(), 'promotable', false)
 }
 
-/** spec/cluster/planner/fallback.mu:131 */
+/** spec/cluster/planner/fallback.mu:137 */
 export function isManagedOn(outline: Outline, node: NodeEntry, name2: string): boolean {
   return !outline.options.maintenance &&
     !boolValue(attributesOf(node), 'maintenance', false) &&
@@ -270,7 +294,7 @@ export function isManagedOn(outline: Outline, node: NodeEntry, name2: string): b
 
 /**
  * The managed instances on a node that may still have the role which a lowering ends.
- * (spec/cluster/planner/fallback.mu:140)
+ * (spec/cluster/planner/fallback.mu:146)
  */
 export function holders(outline: Outline, node: NodeEntry, lowering: Lowering): List<History> {
   return new List<History>(
@@ -285,7 +309,7 @@ export function holders(outline: Outline, node: NodeEntry, lowering: Lowering): 
   )
 }
 
-/** spec/cluster/planner/fallback.mu:154 */
+/** spec/cluster/planner/fallback.mu:160 */
 export function showsPromotion(history: History): boolean {
   return history.outcomes.items.some(
     o => !o.latest &&
@@ -295,7 +319,7 @@ export function showsPromotion(history: History): boolean {
 
 /**
  * The task of the last action if that has failed, or else an empty text.
- * (spec/cluster/planner/fallback.mu:159)
+ * (spec/cluster/planner/fallback.mu:165)
  */
 export function failedTask(history: History): string {
   const o = lastAction(history.outcomes)
@@ -309,27 +333,27 @@ export function failedTask(history: History): string {
   }
 }
 
-/** spec/cluster/planner/fallback.mu:161 */
+/** spec/cluster/planner/fallback.mu:167 */
 export function hasFailedStop(history: History): boolean {
   return failedTask(history) === taskStop
 }
 
 /**
  * Whether an operation is in flight whose result decides the next step. A stop can be queued behind any other.
- * (spec/cluster/planner/fallback.mu:164)
+ * (spec/cluster/planner/fallback.mu:170)
  */
 export function isBusy(history: History): boolean {
   return isPending(history, setOf<string>([taskMonitor, taskDemote, taskStop]))
 }
 
-/** spec/cluster/planner/fallback.mu:165 */
+/** spec/cluster/planner/fallback.mu:171 */
 export function isPending(history: History, tasks: SortedSet<string>): boolean {
   return history.outcomes.items.some(o => isActionEntry(o) && o.status === statusPending && has(tasks, o.task))
 }
 
 /**
  * The operation for a holder, or an empty text. Only a stop ends an unknown role, and a failed stop is not repeated.
- * (spec/cluster/planner/fallback.mu:171)
+ * (spec/cluster/planner/fallback.mu:177)
  */
 export function taskFor(history: History, lowering: Lowering, due: SortedSet<Lowering>): string {
   return hasFailedStop(history)
@@ -341,7 +365,7 @@ export function taskFor(history: History, lowering: Lowering, due: SortedSet<Low
 
 /**
  * A restarted daemon has no histories. The probes belong to the demotion, which every stop entails and awaits.
- * (spec/cluster/planner/fallback.mu:178)
+ * (spec/cluster/planner/fallback.mu:184)
  */
 export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering): List<Job> {
   const known = setOf<number | null>(
@@ -351,7 +375,7 @@ export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering)
     return List.of<Job>()
   }
   const limits = limitsOf(outline.cib, lowering.name)
-  const r = itemAt(outline.cib.resources, valueAt(outline.entries, lowering.name, '184:33'), '184:11')
+  const r = itemAt(outline.cib.resources, valueAt(outline.entries, lowering.name, '190:33'), '190:11')
   const blank = History$({
     name: r.name,
     number: null,
@@ -369,12 +393,12 @@ export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering)
   )
 }
 
-/** spec/cluster/planner/fallback.mu:193 */
+/** spec/cluster/planner/fallback.mu:199 */
 export function timedJob(outline: Outline, history: History, task: string): Job {
-  if (!has(outline.entries, history.name)) {
-    return jobFor(history, task, defaultOperationTimeout)
-  }
-  const entry = itemAt(outline.cib.resources, valueAt(outline.entries, history.name, '195:37'), '195:15')
+  const entry = given(
+    get(outline.entries, history.name),
+    it => it !== null ? itemAt(outline.cib.resources, it, '201:16') : orphanEntry(outline.cib, history),
+  )
   const context = alter(contextOf(entry), { operation: task, interval: 0 })
   const own = first(
     new List<SortedMap<string, Value>>(
@@ -393,11 +417,11 @@ export function timedJob(outline: Outline, history: History, task: string): Job 
 
 /**
  * Whether a node may have a role whose ticket is lost, and is lost itself, has failed to stop it, or falls under `loss-policy=fence`.
- * (spec/cluster/planner/fallback.mu:205)
+ * (spec/cluster/planner/fallback.mu:213)
  */
 export function mustBeFenced(outline: Outline, input2: PlanInput, host: number): boolean {
   const options = outline.options
-  const node = itemAt(outline.cib.nodes, host, '207:14')
+  const node = itemAt(outline.cib.nodes, host, '215:14')
   const lost = only(lostWithTickets(outline.cib), one => isManagedOn(outline, node, one.name))
   if (size(lost) === 0 || !options.fencing || !options.devices) {
     return false
@@ -419,7 +443,7 @@ export function mustBeFenced(outline: Outline, input2: PlanInput, host: number):
 
 /**
  * A pending probe, or trouble with an unpromoted instance, is no reason for a fencing.
- * (spec/cluster/planner/fallback.mu:225)
+ * (spec/cluster/planner/fallback.mu:233)
  */
 export function showsRole(history: History, lowering: Lowering): boolean {
   return lowering.task === taskStop
@@ -427,13 +451,13 @@ export function showsRole(history: History, lowering: Lowering): boolean {
     : showsPromotion(history) || failedTask(history) === taskDemote
 }
 
-/** The fence devices that are disabled, or banned from a host. (spec/cluster/planner/fallback.mu:230) */
+/** The fence devices that are disabled, or banned from a host. (spec/cluster/planner/fallback.mu:238) */
 export function barredWithoutPlan(cib: Cib, host: number): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '234:11').class === 'stonith' &&
+      e => itemAt(cib.resources, e, '242:11').class === 'stonith' &&
         (textValue(metaAttributes(cib, lineage(cib, e)), 'target-role', '') === 'stopped' ||
-          isBannedFrom(limitsOf(cib, itemAt(cib.resources, e, '237:41').name), itemAt(cib.nodes, host, '237:65')))
-    ).map(e => itemAt(cib.resources, e, '232:5').name),
+          isBannedFrom(limitsOf(cib, itemAt(cib.resources, e, '245:41').name), itemAt(cib.nodes, host, '245:65')))
+    ).map(e => itemAt(cib.resources, e, '240:5').name),
   )
 }

@@ -24,35 +24,26 @@ import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import { lineage } from '../../cluster/recovery.ts'
-import type { Cib, Order, Party } from '../../policy/cib.ts'
+import { type Cib, type Lowering, LoweringShape, type Order, type Party } from '../../policy/cib.ts'
 import { taskDemote, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { promoted } from '../../policy/state.ts'
 
 /**
- * The dependencies among stops and demotions, read from the CIB without the scheduler, for `cluster/planner/fallback`.
+ * The dependencies among stops and demotions, read from the CIB without the scheduler, for `cluster/planner/fallback` and
+ * `cluster/deletions`.
  */
 
 const file = 'spec/cluster/planner/stop-order.mu'
 const { int, itemAt, range, replaceAt, round, valueAt } = partialOps(file)
 
-/** The stop or the demotion of all instances of a primitive. (spec/cluster/planner/stop-order.mu:10) */
-export type Lowering = Rec & { readonly name: string; readonly task: string }
-
 /**
  * For each lowering, those that must end before it, and those that it makes necessary.
- * (spec/cluster/planner/stop-order.mu:13)
+ * (spec/cluster/planner/stop-order.mu:12)
  */
 export type StopOrder = Rec & {
   readonly awaits: SortedMap<Lowering, SortedSet<Lowering>>
   readonly entails: SortedMap<Lowering, SortedSet<Lowering>>
-}
-
-export const LoweringShape: RecordShape = {
-  kind: 'record',
-  name: 'Lowering',
-  tag: false,
-  fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'task', shape: { kind: 'text' } }],
 }
 
 export const StopOrderShape: RecordShape = {
@@ -72,27 +63,27 @@ export const inverses: SortedMap<string, string> = mapOf<string, string>(
   [[taskStart, taskStop], [taskPromote, taskDemote]],
 )
 
-/** spec/cluster/planner/stop-order.mu:15 */
+/** spec/cluster/planner/stop-order.mu:14 */
 export function stopOrderOf(cib: Cib): StopOrder {
   let below: List<SortedSet<string>> = new List<SortedSet<string>>(cib.resources.items.map(() => emptySet<string>()))
   let order: StopOrder = StopOrder$({
     awaits: emptyMap<Lowering, SortedSet<Lowering>>(),
     entails: emptyMap<Lowering, SortedSet<Lowering>>(),
   })
-  for (const e2 of indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '18:53').sort === 'Primitive')) {
-    const names = setOf<string>([itemAt(cib.resources, e2, '19:19').name])
+  for (const e2 of indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '17:53').sort === 'Primitive')) {
+    const names = setOf<string>([itemAt(cib.resources, e2, '18:19').name])
     for (const outer of lineage(cib, e2).items) {
-      below = replaceAt(below, outer, union(itemAt(below, outer, '20:52'), names), '20:36')
+      below = replaceAt(below, outer, union(itemAt(below, outer, '19:52'), names), '19:36')
     }
     order = depend(order, lowerings(names, taskStop), lowerings(names, taskDemote), true)
   }
   for (const members of cib.resources.items.filter(r => r.sort === 'Group').map(r => r.members)) {
-    for (const i of range(1, size(members) - 1, '24:14').items) {
+    for (const i of range(1, size(members) - 1, '23:14').items) {
       for (const task of List.of<string>(taskStop, taskDemote).items) {
         order = depend(
           order,
-          lowerings(itemAt(below, itemAt(members, int(i - 1, '29:47'), '29:39'), '29:33'), task),
-          lowerings(itemAt(below, itemAt(members, i, '29:79'), '29:73'), task),
+          lowerings(itemAt(below, itemAt(members, int(i - 1, '28:47'), '28:39'), '28:33'), task),
+          lowerings(itemAt(below, itemAt(members, i, '28:79'), '28:73'), task),
           true,
         )
       }
@@ -126,17 +117,17 @@ export function stopOrderOf(cib: Cib): StopOrder {
   return order
 }
 
-/** spec/cluster/planner/stop-order.mu:48 */
+/** spec/cluster/planner/stop-order.mu:47 */
 export function lowerings(names: SortedSet<string>, task: string): SortedSet<Lowering> {
   return setOf<Lowering>(names.items.map(name2 => Lowering$({ name: name2, task })))
 }
 
-/** spec/cluster/planner/stop-order.mu:50 */
+/** spec/cluster/planner/stop-order.mu:49 */
 export function endOf(side: Party, below: List<SortedSet<string>>): SortedSet<Lowering> {
-  return lowerings(itemAt(below, side.resource, '51:13'), side.role === promoted ? taskDemote : taskStop)
+  return lowerings(itemAt(below, side.resource, '50:13'), side.role === promoted ? taskDemote : taskStop)
 }
 
-/** spec/cluster/planner/stop-order.mu:55 */
+/** spec/cluster/planner/stop-order.mu:54 */
 export function addOrder(
   order: StopOrder,
   given2: Order,
@@ -149,22 +140,22 @@ export function addOrder(
     order2 = alter(order2, {
       awaits: relate(
         order2.awaits,
-        lowerings(itemAt(below, given2.next, '58:36'), given2.nextTask),
-        lowerings(itemAt(below, given2.first, '58:82'), given2.firstTask),
+        lowerings(itemAt(below, given2.next, '57:36'), given2.nextTask),
+        lowerings(itemAt(below, given2.first, '57:82'), given2.firstTask),
       ),
     })
   } else if (subset(tasks, keysOf(inverses)) && given2.symmetrical !== false && given2.strength !== 'Serialize') {
     order2 = depend(
       order2,
-      lowerings(itemAt(below, given2.first, '62:17'), valueAt(inverses, given2.firstTask, '62:37')),
-      lowerings(itemAt(below, given2.next, '63:17'), valueAt(inverses, given2.nextTask, '63:36')),
+      lowerings(itemAt(below, given2.first, '61:17'), valueAt(inverses, given2.firstTask, '61:37')),
+      lowerings(itemAt(below, given2.next, '62:17'), valueAt(inverses, given2.nextTask, '62:36')),
       needsEach && given2.strength === 'Mandatory',
     )
   }
   return order2
 }
 
-/** spec/cluster/planner/stop-order.mu:69 */
+/** spec/cluster/planner/stop-order.mu:68 */
 export function depend(
   order: StopOrder,
   bases: SortedSet<Lowering>,
@@ -179,7 +170,7 @@ export function depend(
   return order2
 }
 
-/** spec/cluster/planner/stop-order.mu:74 */
+/** spec/cluster/planner/stop-order.mu:73 */
 export function relate(
   relation: SortedMap<Lowering, SortedSet<Lowering>>,
   some: SortedSet<Lowering>,
@@ -192,7 +183,7 @@ export function relate(
   return relation2
 }
 
-/** These lowerings, and all that the relation leads to. (spec/cluster/planner/stop-order.mu:79) */
+/** These lowerings, and all that the relation leads to. (spec/cluster/planner/stop-order.mu:78) */
 export function closureOf(
   relation: SortedMap<Lowering, SortedSet<Lowering>>,
   given2: SortedSet<Lowering>,
@@ -201,7 +192,7 @@ export function closureOf(
   let more: SortedSet<Lowering> = given2
   const limit = size(relation) + 1
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '82:3')
+    round(turn, limit, '81:3')
     all = union(all, more)
     for (const others of keepKeys(relation, more).values) {
       more = union(more, others)
@@ -213,7 +204,7 @@ export function closureOf(
 
 /**
  * Sorts lowerings so that each follows those that it awaits. A cycle is broken at one of its members.
- * (spec/cluster/planner/stop-order.mu:91)
+ * (spec/cluster/planner/stop-order.mu:90)
  */
 export function inStopOrder(
   awaits: SortedMap<Lowering, SortedSet<Lowering>>,
@@ -223,7 +214,7 @@ export function inStopOrder(
   let rest: SortedSet<Lowering> = given2
   const limit = size(given2)
   for (let turn = 0; size(rest) !== 0; turn++) {
-    round(turn, limit, '94:3')
+    round(turn, limit, '93:3')
     const free = only(rest, one => !meets(get(awaits, one) ?? emptySet<Lowering>(), rest))
     const next = size(free) !== 0 ? free : setOf<Lowering>([memberOfCycle(awaits, rest)])
     sorted = concat(sorted, toList(next))
@@ -234,15 +225,15 @@ export function inStopOrder(
 
 /**
  * Each of the `blocked` awaits another, so a walk of that many steps ends in a cycle.
- * (spec/cluster/planner/stop-order.mu:104)
+ * (spec/cluster/planner/stop-order.mu:103)
  */
 export function memberOfCycle(
   awaits: SortedMap<Lowering, SortedSet<Lowering>>,
   blocked: SortedSet<Lowering>,
 ): Lowering {
-  let at2: Lowering = itemAt(toList(blocked), 0, '105:12')
+  let at2: Lowering = itemAt(toList(blocked), 0, '104:12')
   for (const _ of blocked.items) {
-    at2 = first(intersect(valueAt(awaits, at2, '106:34'), blocked)) ?? at2
+    at2 = first(intersect(valueAt(awaits, at2, '105:34'), blocked)) ?? at2
   }
   return at2
 }

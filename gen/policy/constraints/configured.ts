@@ -108,10 +108,12 @@ export function applyConstraints(work: Work_): Work_ {
                       ? work2
                       : c.kind === 'DateRules'
                           ? work2
-                          : given(
-                              resolveEntry(work2, c._1.resource),
-                              it => it !== null ? applyTicket(work2, alter(c._1, { resource: it })) : work2,
-                            )
+                          : c.kind === 'Deleted'
+                              ? work2
+                              : given(
+                                  resolveEntry(work2, c._1.resource),
+                                  it => it !== null ? applyTicket(work2, alter(c._1, { resource: it })) : work2,
+                                )
   }
   work2 = applyUnownedTickets(work2)
   work2 = applyShutdownLocks(work2)
@@ -123,18 +125,18 @@ export function applyConstraints(work: Work_): Work_ {
 /**
  * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
  * but only if history records an instance without an instance number. A constraint that resolves to None is dropped.
- * (spec/policy/constraints/configured.mu:83)
+ * (spec/policy/constraints/configured.mu:84)
  */
 export function resolveEntry(work: Work_, e: number): number | null {
   const all = new List<number>(
-    itemAt(work.namesakes, e, '84:25').items.filter(r => itemAt(work.resources, r, '84:56').entry === e),
+    itemAt(work.namesakes, e, '85:25').items.filter(r => itemAt(work.resources, r, '85:56').entry === e),
   )
-  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '85:44').number === null)))
+  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '86:44').number === null)))
   if (r2 !== null) return r2
   const r4 = first(
     new List<number>(
       all.items.filter(
-        r5 => itemAt(work.resources, r5, '87:47').renamed && itemAt(work.resources, r5, '87:77').alias === null
+        r5 => itemAt(work.resources, r5, '88:47').renamed && itemAt(work.resources, r5, '88:77').alias === null
       ),
     ),
   )

@@ -427,7 +427,7 @@ export const Planner: Machine<PlannerConfig, PlannerState, { hears: Schedule, em
   kind: 'machine',
   name: 'Planner',
   module: 'policy/models/plans',
-  hash: '055061c8883cb22bdea38d37d911472e0f18a47db123318b1e0bdf3801520964',
+  hash: '4e9440c4f99ac92682c5db7cb933bff2f53c87809ed4aa029674ac060710dd49',
   config: settings.fields,
   phases: [],
   state: rules.state,

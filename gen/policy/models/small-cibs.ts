@@ -246,7 +246,7 @@ export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   kind: 'machine',
   name: 'CibChooser',
   module: 'policy/models/small-cibs',
-  hash: '4e120950d6655e363d13e8ac1bf64bfe9e0874d54b068e1690ad79d1b110cb4d',
+  hash: '07b4035c9d5cd7fd9de99a93fd8c661edec763d21b5cb28e3b2c6bacb3655ba6',
   config: settings.fields,
   phases: [],
   state: rules.state,

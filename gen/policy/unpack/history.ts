@@ -24,7 +24,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, maker, setOf } from '../../../src/core/value.ts'
 import { ensureAction, monitorKey, taskKey } from '../../policy/actions/actions.ts'
 import { addScore } from '../../policy/assign/node-scores.ts'
-import type { History, Operation, Outcome, ResourceEntry } from '../../policy/cib.ts'
+import { type Cib, type History, type Outcome, type ResourceEntry, formerOperations } from '../../policy/cib.ts'
 import {
   exitNotRunning,
   showsHealthy,
@@ -428,7 +428,35 @@ export function createOrphan(given2: Work_, history: History): Found {
     return Found$({ work: given2, resource: null })
   }
   let work: Work_ = given2
-  const entry = ResourceEntry$({
+  if (!has(work.entries, history.name)) {
+    const key = history.name
+    work = alter(work, { entries: put(work.entries, key, size(work.cib.resources)) })
+  }
+  work = alter(work, { namesakes: append(work.namesakes, noIndices) })
+  work = alter(work, {
+    cib: alter(work.cib, { resources: append(work.cib.resources, orphanEntry(work.cib, history)) }),
+  })
+  const r2 = size(work.resources)
+  work = unpackResource(work, size(work.cib.resources) - 1, null, history.number, true)
+  const h = itemAt(work.resources, r2, '237:6').connects
+  if (h !== null) {
+    work = alter(work, {
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '237:48'), { shutdown: true }), '237:48'),
+    })
+  } else {}
+  if (work.options.stopRemoved) {
+    work = addScore(work, r2, null, negate(infinity), 'it is not configured any more')
+  } else {
+    work = alter(work, {
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '241:5'), { managed: false }), '241:5'),
+    })
+  }
+  return Found$({ work, resource: r2 })
+}
+
+/** spec/policy/unpack/history.mu:246 */
+export function orphanEntry(cib: Cib, history: History): ResourceEntry {
+  return ResourceEntry$({
     name: history.name,
     sort: 'Primitive',
     parent: null,
@@ -437,41 +465,19 @@ export function createOrphan(given2: Work_, history: History): Found {
     provider: history.provider,
     type: history.type,
     meta: List.of<Block>(),
-    operations: List.of<Operation>(),
+    operations: formerOperations(cib, history.name),
   })
-  if (!has(work.entries, history.name)) {
-    const key = history.name
-    work = alter(work, { entries: put(work.entries, key, size(work.cib.resources)) })
-  }
-  work = alter(work, { namesakes: append(work.namesakes, noIndices) })
-  work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
-  const r2 = size(work.resources)
-  work = unpackResource(work, size(work.cib.resources) - 1, null, history.number, true)
-  const h = itemAt(work.resources, r2, '248:6').connects
-  if (h !== null) {
-    work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '248:48'), { shutdown: true }), '248:48'),
-    })
-  } else {}
-  if (work.options.stopRemoved) {
-    work = addScore(work, r2, null, negate(infinity), 'it is not configured any more')
-  } else {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '252:5'), { managed: false }), '252:5'),
-    })
-  }
-  return Found$({ work, resource: r2 })
 }
 
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
- * (spec/policy/unpack/history.mu:258)
+ * (spec/policy/unpack/history.mu:260)
  */
 export function replayHistory(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
-  const before2 = itemAt(work2.resources, r, '259:16').role
+  const before2 = itemAt(work2.resources, r, '261:16').role
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '260:3'), { role: unknown_ }), '260:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '262:3'), { role: unknown_ }), '262:3'),
   })
   let replay: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
@@ -479,20 +485,20 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
   }
   work2 = recordActiveMonitors(replay.work, r, h, history.outcomes)
   work2 = applyResourceState(work2, r, h, replay.remedy)
-  const target = itemAt(work2.resources, r, '265:16').target
-  const next = itemAt(work2.resources, r, '266:14').next
+  const target = itemAt(work2.resources, r, '267:16').target
+  const next = itemAt(work2.resources, r, '268:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '268:5'), { next: target }), '268:5'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '270:5'), { next: target }), '270:5'),
     })
   }
-  if (before2 > itemAt(work2.resources, r, '270:15').role) {
+  if (before2 > itemAt(work2.resources, r, '272:15').role) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '270:40'), { role: before2 }),
-        '270:40',
+        alter(itemAt(work2.resources, r, '272:40'), { role: before2 }),
+        '272:40',
       ),
     })
   }
@@ -501,16 +507,16 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
 
 /**
  * Creates optional actions for the recurring monitors that have been running since the last start.
- * (spec/policy/unpack/history.mu:274)
+ * (spec/policy/unpack/history.mu:276)
  */
 export function recordActiveMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
   let work2: Work_ = work
-  if (!itemAt(work2.hosts, h, '275:10').online) {
+  if (!itemAt(work2.hosts, h, '277:10').online) {
     return work2
   }
   const since = lastStartIndex(entries)
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '278:13')
+    const o = itemAt(entries, i, '280:13')
     if (i >= since &&
       o.interval > 0 &&
       o.status !== statusPending &&
@@ -524,7 +530,7 @@ export function recordActiveMonitors(work: Work_, r: number, h: number, entries:
 
 /**
  * Whether a recurring operation is recorded as cancelled (execution status 1), without a later result.
- * (spec/policy/unpack/history.mu:290)
+ * (spec/policy/unpack/history.mu:292)
  */
 export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
   return o.interval > 0 &&
@@ -536,7 +542,7 @@ export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
 
 /**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/unpack/history.mu:295)
+ * monitor implies one. (spec/policy/unpack/history.mu:297)
  */
 export function lastStartIndex(entries: List<Outcome>): number {
   let stop: number = -1
@@ -544,7 +550,7 @@ export function lastStartIndex(entries: List<Outcome>): number {
   let monitor: number = -1
   let change: number = -1
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '301:13')
+    const o = itemAt(entries, i, '303:13')
     if (o.task === taskStop && o.status === statusDone) {
       stop = i
     } else if (o.task === taskStart || o.task === taskMigrateFrom) {
@@ -558,31 +564,31 @@ export function lastStartIndex(entries: List<Outcome>): number {
     }
   }
   const begin: number = start !== -1 ? start : change !== -1 ? change : monitor
-  return begin < stop ? Math.max(begin, int(stop + 1, '313:42')) : begin
+  return begin < stop ? Math.max(begin, int(stop + 1, '315:42')) : begin
 }
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:318)
+ * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:320)
  */
 export function applyResourceState(work: Work_, r: number, h: number, onFail: string): Work_ {
   let work2: Work_ = work
-  const node = itemAt(work2.hosts, h, '319:14')
-  const isActive = itemAt(work2.resources, r, '320:18').role > stopped
-  if (itemAt(work2.resources, r, '321:6').role !== unknown_) {
+  const node = itemAt(work2.hosts, h, '321:14')
+  const isActive = itemAt(work2.resources, r, '322:18').role > stopped
+  if (itemAt(work2.resources, r, '323:6').role !== unknown_) {
     work2 = markProbed(work2, r, h)
   }
-  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '322:64').managed) {
+  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '324:64').managed) {
     work2 = recoverFromOfflineNode(work2, r, h)
   }
-  const recovery: string = itemAt(work2.hosts, h, '325:21').unclean ? 'ignore' : onFail
+  const recovery: string = itemAt(work2.hosts, h, '327:21').unclean ? 'ignore' : onFail
   work2 = applyOnFail(work2, r, h, recovery, isActive)
-  const n = itemAt(work2.resources, r, '327:6').connects
+  const n = itemAt(work2.resources, r, '329:6').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work2.resources, r, '327:50').failed && itemAt(work2.hosts, n, '327:79').unclean) {
+      if (itemAt(work2.resources, r, '329:50').failed && itemAt(work2.hosts, n, '329:79').unclean) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '328:5'), { heard: true }), '328:5'),
+          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '330:5'), { heard: true }), '330:5'),
         })
         break matched
       }
@@ -595,47 +601,47 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
     work2 = markActive(onFail === 'ignore' ? addNodePriority(work2, r, h) : work2, r, h)
     if (recovery !== 'ignore') {
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '333:7'), { failed: true }), '333:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '335:7'), { failed: true }), '335:7'),
       })
       if (recovery !== 'demote' && recovery !== 'block') {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '334:57'), { stops: true }),
-            '334:57',
+            alter(itemAt(work2.resources, r, '336:57'), { stops: true }),
+            '336:57',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work2.acts, r, '337:14').items) {
-      if (itemAt(work2.actions, a, '338:10').task === 'Stop' && itemAt(work2.actions, a, '338:43').host === h) {
+    for (const a of itemAt(work2.acts, r, '339:14').items) {
+      if (itemAt(work2.actions, a, '340:10').task === 'Stop' && itemAt(work2.actions, a, '340:43').host === h) {
         work2 = alter(work2, {
-          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '339:9'), { optional: true }), '339:9'),
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '341:9'), { optional: true }), '341:9'),
         })
       }
     }
-    if (itemAt(work2.resources, r, '342:8').alias !== null && itemAt(work2.resources, r, '342:44').number !== null) {
+    if (itemAt(work2.resources, r, '344:8').alias !== null && itemAt(work2.resources, r, '344:44').number !== null) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '343:7'), { renamed: false }),
-          '343:7',
+          alter(itemAt(work2.resources, r, '345:7'), { renamed: false }),
+          '345:7',
         ),
       })
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '344:7'), { alias: null }), '344:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '346:7'), { alias: null }), '346:7'),
       })
     }
   }
   work2 = given(
-    itemAt(work2.resources, r, '347:17').migration,
+    itemAt(work2.resources, r, '349:17').migration,
     it =>
       it !== null && (it.source === h &&
-        itemAt(work2.resources, r, '348:37').role === stopped &&
-        size(itemAt(work2.resources, r, '348:75').active) !== 0)
+        itemAt(work2.resources, r, '350:37').role === stopped &&
+        size(itemAt(work2.resources, r, '350:75').active) !== 0)
         ? setRole(work2, r, started)
         : work2,
   )
@@ -644,49 +650,49 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/unpack/history.mu:356)
+ * count for the node of its container. (spec/policy/unpack/history.mu:358)
  */
 export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '357:18')
+  const resource = itemAt(work2.resources, r, '359:18')
   if (resource.priority === 0) {
     return work2
   }
   const nodes = given(
     containerOf(work2, h),
-    it => it !== null ? itemAt(work2.resources, it, '360:16').active : List.of<number>(h),
+    it => it !== null ? itemAt(work2.resources, it, '362:16').active : List.of<number>(h),
   )
   for (const n of nodes.items) {
     work2 = alter(work2, {
       hosts: replaceAt(
         work2.hosts,
         n,
-        alter(itemAt(work2.hosts, n, '364:5'), {
+        alter(itemAt(work2.hosts, n, '366:5'), {
           importance: int(
-            int(itemAt(work2.hosts, n, '364:31').importance + resource.priority, '364:31') +
+            int(itemAt(work2.hosts, n, '366:31').importance + resource.priority, '366:31') +
               (resource.role === promoted ? 1 : 0),
-            '364:31',
+            '366:31',
           ),
         }),
-        '364:5',
+        '366:5',
       ),
     })
   }
   return work2
 }
 
-/** spec/policy/unpack/history.mu:368 */
+/** spec/policy/unpack/history.mu:370 */
 export function setRole(work: Work_, r: number, role: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '368:61'), { role }), '368:61'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '370:61'), { role }), '370:61'),
   })
   return work2
 }
 
 /**
  * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/unpack/history.mu:371)
+ * (spec/policy/unpack/history.mu:373)
  */
 export function markProbed(work: Work_, r: number, h: number): Work_ {
   return nested(
@@ -696,18 +702,18 @@ export function markProbed(work: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '372:3'), {
-            probed: union(itemAt(work2.resources, r, '372:31').probed, setOf<number>([h])),
+          alter(itemAt(work2.resources, r, '374:3'), {
+            probed: union(itemAt(work2.resources, r, '374:31').probed, setOf<number>([h])),
           }),
-          '372:3',
+          '374:3',
         ),
       })
       work2 = given(
-        itemAt(work2.resources, r, '373:17').parent,
-        it => it !== null && !itemAt(work2.resources, r, '374:23').unique ? markProbed(work2, it, h) : work2,
+        itemAt(work2.resources, r, '375:17').parent,
+        it => it !== null && !itemAt(work2.resources, r, '376:23').unique ? markProbed(work2, it, h) : work2,
       )
       return work2
     },
-    '371:1',
+    '373:1',
   )
 }

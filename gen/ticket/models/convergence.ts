@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'ba3deaeef5316d37b45406559e95b39755b24a5ec49b9cb7c4ef1f1c9bb99421',
+  hash: '8655423b301d816fb97bdfce3fcad53388850c68c7024c4f73e571697b5e67b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: 'e918fc90520d1ce4f711f035ec4c8de1b2359b0be49a3da5136b9e33959d74af',
+  hash: 'b093a41263c3fd1be86205e6d50d244b98b14523bb2d734bd9db669a12a2dd97',
   config: settings.fields,
   phases: [],
   state: rules.state,

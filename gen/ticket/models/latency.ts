@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'a0e76bea57cb52a82fc2f6aa79d9640a44d9aa3a2998473ced212b4603b6fe4f',
+  hash: '57bfd0b588da219bdd58bff6a56503aa2e10fafe7913c11b4f952ae4c5dce2a2',
   config: settings.fields,
   phases: [],
   state: rules.state,

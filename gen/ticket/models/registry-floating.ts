@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'd36f5c2d410e212a3e34c9c183381b15cdab4cbea3f1f5f477f5c27980ad7bb7',
+  hash: '89732113765003ca4e937572f04aaa765cc5aa0ecc01dd79d903dbec513f4c74',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -180,5 +180,6 @@ part of Controller {
     abortTransition("the configuration has changed")
     pausedPromotions := {}
     replica.cluster := given with { cib: atClusterTime(cib) }
+    recordDeletions(before.cib, changed)
   }
 }

@@ -109,6 +109,7 @@ part of Controller {
     sendCarryover()
     reportIfNeverQuorate()
     reportRoles()
+    reportDeletions()
     reportIfUnableToPlan()
     emit Announce(msg: StateReport(ring, report: mine))
   }
@@ -178,6 +179,7 @@ part of Controller {
     cib.coordinator := get(replica.cluster.hosts, min(members))
     replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })
     mergeRoles()
+    shareDeletions()
     // The nodes of a starting cluster join one by one, and must not be fenced for being late.
     awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members
     if awaitingNodes { arm startupTimeout } else { fresh := false }

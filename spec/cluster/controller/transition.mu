@@ -13,6 +13,7 @@ use cluster/gate/memory: rememberTransition
 use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf
 use cluster/peers: activeIn, asShutDown, isOnline
 use cluster/planner: PlanInput, TransitionPlan
+use cluster/planner/former-order: isHeldByDeleted
 use cluster/planner/replanning: monitorCancelled, replansAtStep
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
 use cluster/cleanup: ownProbesDue, replacedAgents
@@ -221,6 +222,7 @@ part of Controller {
     )
 
   routine computeTransition() {
+    forgetFinishedDeletions()
     let input = planInput()
     let planned = tryToPlan(input)
     if planned == None { beginFallback(input) }
@@ -255,7 +257,7 @@ part of Controller {
     unabortableSteps := unabortable(steps, work)
     delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }
     for ticket, done in vacant {
-      vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)
+      vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)
       if vacant[ticket] { vacant[ticket] := confirmsVacancy(ticket) }
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }

@@ -3,10 +3,11 @@
 /// They stop or demote the managed resources that have lost their ticket or quorum, that were deleted, or whose node shuts down. They
 /// fence only for a lost ticket, because another site takes over regardless. They send no notifications, and lock no resource.
 
-use policy/cib: Cib, History, NodeEntry
+use policy/cib: Cib, History, Lowering, NodeEntry, deletionsIn
 use policy/ocf: effectiveExitCode, exitFailedPromoted, exitPromoted, statusPending, taskDemote, taskMonitor,
   taskPromote, taskStop
 use policy/state: NoQuorumPolicy, Options, promoted
+use policy/unpack/history: orphanEntry
 use policy/unpack/nodes: attributesOf
 use policy/unpack/options: optionsOf
 use policy/values: Value, boolValue, durationValue, merged, textValue
@@ -15,7 +16,7 @@ use cluster/outcomes: Job, isActionEntry, jobFor, lastAction, mayRun, nodeHistor
 use cluster/peers: activeIn, isOnline
 use cluster/planner: PlanInput, hostsAmong
 use cluster/planner/hidden-roles: withHiddenRoles
-use cluster/planner/stop-order: Lowering, closureOf, inStopOrder, lowerings, stopOrderOf
+use cluster/planner/stop-order: closureOf, inStopOrder, lowerings, relate, stopOrderOf
 use cluster/recovery: lineage
 use cluster/steps: Step, StepCommand, defaultOperationTimeout
 use cluster/ticket-loss: dependencies, dependents, mayHave, underDeadman
@@ -32,7 +33,12 @@ fn outlineOf(cib: Cib): Outline {
 fn fallbackSteps(input: PlanInput): map<int, Step> {
   let cib = withHiddenRoles(input.cluster.cib, input.cluster.hosts, input.roles ?? {})
   let outline = outlineOf(cib)
-  let order = stopOrderOf(cib)
+  var order = stopOrderOf(cib)
+  for deletion in deletionsIn(cib) {
+    for one, others in deletion.awaits {
+      if one.name in deletion.operations { relate(order.awaits, { one }, others) }
+    }
+  }
   let forTickets = closureOf(order.entails, lostWithTickets(cib))
   let due = {
     h: if input.startingUp then forTickets else forTickets + dueOn(outline, cib.nodes[h])
@@ -191,8 +197,10 @@ fn probesDue(outline: Outline, node: NodeEntry, lowering: Lowering): list<Job> {
 }
 
 fn timedJob(outline: Outline, history: History, task: text): Job {
-  if history.name not in outline.entries { return jobFor(history, task, defaultOperationTimeout) }
-  let entry = outline.cib.resources[outline.entries[history.name]]
+  let entry = match get(outline.entries, history.name) {
+    Some(e) => outline.cib.resources[e]
+    None => orphanEntry(outline.cib, history)
+  }
   let context = contextOf(entry) with { operation: task, interval: 0 }
   let own = first([merged(o.blocks, context) + o.values for o in entry.operations where o.name == task by o.interval])
   let timeout = durationValue(merged(outline.cib.operationDefaults, context) + (own ?? {}), "timeout", 0)

@@ -1,13 +1,12 @@
-/// The dependencies among stops and demotions, read from the CIB without the scheduler, for `cluster/planner/fallback`.
+/// The dependencies among stops and demotions, read from the CIB without the scheduler, for `cluster/planner/fallback` and
+/// `cluster/deletions`.
 
-use policy/cib: Cib, ColocationSide, Order
+use policy/cib: Cib, ColocationSide, Lowering, Order
 use policy/ocf: taskDemote, taskPromote, taskStart, taskStop
 use policy/scores: infinity
 use policy/state: promoted
 use cluster/recovery: lineage
 
-/// The stop or the demotion of all instances of a primitive.
-type Lowering = { name: text, task: text }
 type Relation = map<Lowering, set<Lowering>>
 /// For each lowering, those that must end before it, and those that it makes necessary.
 type StopOrder = { awaits: Relation, entails: Relation }

@@ -66,6 +66,7 @@ fn applyConstraints(inout work: SchedulerState) {
       }
       Unowned(_) => work
       DateRules(_) => work
+      Deleted(_) => work
       RscTicket(t) => match resolveEntry(work, t.resource) {
         Some(r) => applyTicket(work, t with { resource: r })
         None => work

@@ -3,7 +3,7 @@
 /// stop-orphan-resources. unpack/operations.mu interprets the individual entries.
 
 use policy/actions/actions: ensureAction, taskKey, monitorKey
-use policy/cib: History, OpHistoryEntry, ResourceEntry
+use policy/cib: Cib, History, OpHistoryEntry, ResourceEntry, formerOperations
 use policy/ocf: exitNotRunning, showsHealthy, statusDone, statusPending, taskDemote, taskMigrateFrom, taskMonitor,
   taskPromote, taskStart, taskStop
 use policy/unpack/migrations: markActive
@@ -229,20 +229,9 @@ fn createOrphan(given: SchedulerState, history: History): ResourceLookup {
     return ResourceLookup(work: given, resource: None)
   }
   var work = given
-  let entry = ResourceEntry(
-    name: history.name,
-    variant: Primitive,
-    parent: None,
-    members: [],
-    class: history.class,
-    provider: history.provider,
-    type: history.type,
-    meta: [],
-    operations: []
-  )
   if history.name not in work.entries { work.entries[history.name] := size(work.cib.resources) }
   work.resourcesOfEntry := append(work.resourcesOfEntry, noIndices)
-  work.cib.resources := append(work.cib.resources, entry)
+  work.cib.resources := append(work.cib.resources, orphanEntry(work.cib, history))
   let r = size(work.resources)
   work := unpackResource(work, size(work.cib.resources) - 1, None, history.number, true)
   if work.resources[r].remoteNode is Some(h) { work.nodes[h].shutdown := true }
@@ -253,6 +242,19 @@ fn createOrphan(given: SchedulerState, history: History): ResourceLookup {
   }
   return ResourceLookup(work: work, resource: Some(r))
 }
+
+fn orphanEntry(cib: Cib, history: History): ResourceEntry =
+  ResourceEntry(
+    name: history.name,
+    variant: Primitive,
+    parent: None,
+    members: [],
+    class: history.class,
+    provider: history.provider,
+    type: history.type,
+    meta: [],
+    operations: formerOperations(cib, history.name)
+  )
 
 /// Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
 fn replayHistory(inout work: SchedulerState, r: int, h: int, history: History) {

@@ -1,8 +1,4 @@
 import { readBoolean, readMs, readScore } from '../../formats/cib/data-types.ts'
-import { within } from '../../formats/cib/xml.ts'
-import { nearest } from '../../formats/nearest.ts'
-import { type ConfiguredResource, isClone, operationsOf, outermost, type Setting, settingsIn } from './configured.ts'
-import { type CibFinding, finding } from './finding.ts'
 import {
   booleanOptions,
   cloneOptions,
@@ -13,7 +9,11 @@ import {
   operationOptions,
   replacedOptions,
   scoreOptions,
-} from './options.ts'
+} from '../../formats/cib/option-names.ts'
+import { within } from '../../formats/cib/xml.ts'
+import { nearest } from '../../formats/nearest.ts'
+import { type ConfiguredResource, isClone, operationsOf, outermost, type Setting, settingsIn } from './configured.ts'
+import { type CibFinding, finding } from './finding.ts'
 import type { Subject } from './subject.ts'
 
 type Settings = ReadonlyMap<string, Setting>

@@ -3,9 +3,9 @@ import {
   byKey,
   type CibObject,
   keyOf,
-  memberIdsOf,
   objectsOf,
   optionSections,
+  topology,
   withObjects,
 } from '../../formats/cib/crm/objects.ts'
 import { type Ids, reconciled } from '../../formats/cib/crm/reconcile.ts'
@@ -13,19 +13,20 @@ import { namesIn } from '../../formats/cib/read-cib.ts'
 import { descendants } from '../../formats/cib/text/elements.ts'
 import { ParseError } from '../../formats/cib/text/words.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { isOverridden, overrideId, plainValue, wholeCluster } from './authorship.ts'
 import { fitted } from './fit.ts'
+import { clusterHolds, resourceHolds } from './hold-values.ts'
+import { keepingHolds, type Origin } from './holds.ts'
 import { isRestartSet } from './roles.ts'
-import { isDrbdBan, isEmptySet, isSetByCommand, isState, isStatePair, withoutState } from './running-state.ts'
-import { idOf, withChild } from './tree.ts'
+import { isEmptySet, isSetByCommand, isState, isStatePair, withoutState } from './running-state.ts'
+import { idOf, withChild, withSection } from './tree.ts'
+import { withPair } from './values.ts'
 
 export interface Applied {
   readonly root: Element
   /** The ways in which the result differs from the text. */
   readonly notes: readonly string[]
 }
-
-/** A `file` may be older than the commands that operators have given. An `edit` began with the present text. */
-export type Origin = 'file' | 'edit'
 
 interface Context extends Ids {
   readonly origin: Origin
@@ -36,7 +37,7 @@ interface Context extends Ids {
 export function applied(root: Element, text: readonly CibObject[], origin: Origin): Applied {
   const old = byKey(objectsOf(root))
   const named = byKey(text)
-  const given = text.map(one => identified(one, old, named))
+  const given = text.map(one => withAgentsIds(identified(one, old, named), old))
   const elements = text.flatMap(one => descendants(one.element)).filter(one => !references.includes(one.name))
   const context: Context = { origin, notes: [], targets: targetsIn(given), claimed: new Set(elements.map(idOf)) }
   const objects = given.flatMap(one => {
@@ -47,11 +48,41 @@ export function applied(root: Element, text: readonly CibObject[], origin: Origi
   const defined = byKey(objects)
   let previous: CibObject | undefined
   for (const [key, one] of old) {
-    const left = defined.has(key) ? undefined : remainderOf(one, old, defined, context)
+    const left = defined.has(key) ? undefined : remainderOf(one, defined, context)
     if (left) objects.splice(previous ? objects.indexOf(previous) + 1 : 0, 0, left)
     previous = left ?? defined.get(key) ?? previous
   }
-  return { root: fitted(withObjects(root, objects), root), notes: context.notes }
+  const held = keepingHolds(root, keepingClusterHolds(root, withObjects(root, objects), context), {
+    origin,
+    stated: (id, name) => plainValue(named.get(id)?.element, name),
+    note: note => void context.notes.push(note),
+    refuse: (id, message) => {
+      throw new ParseError((named.get(id) as CibObject).element, message)
+    },
+  })
+  // A hold that was put back may have restored an object.
+  const settled = objectsOf(held).map(one => {
+    const before = old.get(keyOf(one))
+    const isSame = before && meaningOf(one.element, context.targets) === meaningOf(before.element, context.targets)
+    return isSame && before.section === one.section && one.section !== topology ? before : one
+  })
+  return { root: fitted(withObjects(root, settled), root), notes: context.notes }
+}
+
+/** Keeps `maintenance-mode` and `stop-all-resources` against the value that a file had before a command replaced it. */
+function keepingClusterHolds(before: Element, after: Element, { origin, notes }: Context): Element {
+  const [old, now] = [before, after].map(root => within(root, 'configuration', 'crm_config'))
+  let root = after
+  for (const [name, { strengthOf, state, release }] of clusterHolds) {
+    const [was, is] = [plainValue(old, name), plainValue(now, name)]
+    if (was === is || !isOverridden(old, wholeCluster, name)) continue
+    if (origin === 'file' && strengthOf(is) < strengthOf(was)) {
+      root = withPair(root, { section: 'crm_config', name, value: was ?? null })
+      notes.push(`the cluster stays ${state}. To end that: ${release('')}`)
+    } else
+      root = withSection(root, 'crm_config', all => all.filter(set => idOf(set) !== overrideId(wholeCluster, name)))
+  }
+  return root
 }
 
 type Objects = ReadonlyMap<string, CibObject>
@@ -74,6 +105,22 @@ function identified(one: CibObject, old: Objects, named: Objects): CibObject {
   return withId(first?.[0] ?? `${section}-options`)
 }
 
+/** A text may name a value that an agent has written. With the id of that pair, it counts as running state too. */
+function withAgentsIds(one: CibObject, old: Objects): CibObject {
+  const before = old.get(keyOf(one))
+  const written = (before ? pairsOf(before.element) : []).filter(([set, pair]) => isStatePair(one.section, set, pair))
+  if (written.length === 0) return one
+  const visit = (set: Element): Element => ({
+    ...set,
+    children: set.children.map(child => {
+      const [, pair] =
+        written.find(it => it[0].name === set.name && it[1].attributes.name === child.attributes.name) ?? []
+      return pair ? { ...child, attributes: { ...child.attributes, id: idOf(pair) } } : visit(child)
+    }),
+  })
+  return { ...one, element: visit(one.element) }
+}
+
 function updated({ section, element }: CibObject, old: CibObject | undefined, context: Context): CibObject {
   let made = reconciled(element, old && withoutState(old).element, context)
   if (!old) return { section, element: made }
@@ -90,7 +137,12 @@ function updated({ section, element }: CibObject, old: CibObject | undefined, co
       context.notes.push(`${keyOf(old)} keeps its ${name}, which the text does not set`)
     }
   }
-  made = { ...made, children: [...made.children, ...old.element.children.filter(isRestartSet)] }
+  // The record of an override lasts until the text's value is in effect again.
+  const overrides = [...resourceHolds.keys()]
+    .filter(name => plainValue(made, name) === plainValue(old.element, name))
+    .map(name => overrideId(idOf(made), name))
+  const own = old.element.children.filter(set => isRestartSet(set) || overrides.includes(idOf(set)))
+  made = { ...made, children: [...made.children, ...own] }
   return isUnchanged(old) ? old : { section, element: made }
 }
 
@@ -111,11 +163,10 @@ function withKept(object: Element, set: Element, pair: Element): Element {
 }
 
 /** What stays of an object that the text does not define. */
-function remainderOf(one: CibObject, old: Objects, defined: Objects, context: Context): CibObject | undefined {
+function remainderOf(one: CibObject, defined: Objects, context: Context): CibObject | undefined {
   const { section, element } = one
   if (section === 'nodes' || isEmptySet(one) || (isState(one) && namesIn(element).every(id => defined.has(id))))
     return one
-  if (section === 'constraints' && isState(one)) refuseRenaming(one, old, defined)
   if (section !== 'crm_config' || within(element, 'rule')) return undefined
   const others = [...defined.values()].flatMap(other => (other.section === section ? other.element.children : []))
   const children = element.children.filter(
@@ -127,16 +178,6 @@ function remainderOf(one: CibObject, old: Objects, defined: Objects, context: Co
     context,
   )
   return within(rest.element, 'nvpair') ? rest : undefined
-}
-
-/** A ban or move names a group or clone. Under another name, its members would escape it. */
-function refuseRenaming({ element: ban }: CibObject, old: Objects, defined: Objects): void {
-  const { rsc = '' } = ban.attributes
-  const parent = old.get(rsc)?.element
-  const [member] = (parent ? memberIdsOf(parent) : []).flatMap(id => defined.get(id) ?? [])
-  if (!member) return
-  const reason = isDrbdBan(ban) ? 'bans an outdated copy' : `exists; muster resource clear ${rsc} removes it`
-  throw new ParseError(member.element, `${keyOf(member)} must stay in ${rsc} while ${idOf(ban)} ${reason}`)
 }
 
 /** The output of crmsh contains running state. It is reported where it differs from the cluster's. */

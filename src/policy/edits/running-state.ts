@@ -4,7 +4,9 @@
 import { type CibObject, objectsOf, optionSections } from '../../formats/cib/crm/objects.ts'
 import { propertySet } from '../../formats/cib/ticket-properties.ts'
 import { isElement } from '../../formats/cib/verbatim.ts'
-import type { Element } from '../../formats/cib/xml.ts'
+import { type Element, within } from '../../formats/cib/xml.ts'
+import { type Author, authorOf, withAuthor } from './authorship.ts'
+import { clusterHolds, resourceHolds } from './hold-values.ts'
 import { isManual } from './placement.ts'
 import { withoutRestartHolds } from './roles.ts'
 import { idOf } from './tree.ts'
@@ -14,9 +16,13 @@ const nodeState =
   /^(?:standby|maintenance)$|^(?:master-|hana_|lpa_)|-(?:data-status|last-committed)$|-log-(?:file|pos)-/
 const clusterState = /^(?:dc-version|cluster-infrastructure|last-lrm-refresh)$/
 
-/** DRBD's fence-peer handler keeps an outdated copy from being promoted with such a constraint. */
+/** DRBD's fence-peer handler keeps an outdated copy from being promoted with such a constraint. Its option `--id-prefix` changes the id. */
 export function isDrbdBan(constraint: Element): boolean {
-  return idOf(constraint).startsWith('drbd-fence-by-handler')
+  const [id, { rsc }, rule] = [idOf(constraint), constraint.attributes, within(constraint, 'rule')]
+  if (id.startsWith('drbd-fence-by-handler')) return true
+  if (!rule || !id.endsWith(`-${rsc}`) || rule.attributes.score !== '-INFINITY') return false
+  const prefix = id.slice(0, -`-${rsc}`.length)
+  return idOf(rule) === `${prefix}-rule-${rsc}` && rule.children.some(one => idOf(one) === `${prefix}-expr-${rsc}`)
 }
 
 export function isState({ section, element }: CibObject): boolean {
@@ -24,16 +30,30 @@ export function isState({ section, element }: CibObject): boolean {
   return section === 'crm_config' && (idOf(element) === propertySet || /_replication$|^SAPHanaSR$/.test(idOf(element)))
 }
 
-export function isStatePair(section: string, set: Element, { attributes: { name = '' } }: Element): boolean {
-  if (section === 'nodes') return set.name === 'instance_attributes' && nodeState.test(name)
-  return section === 'crm_config' && clusterState.test(name)
+export function isStatePair(section: string, set: Element, pair: Element): boolean {
+  const { name = '' } = pair.attributes
+  if (section !== 'nodes' && section !== 'crm_config') return false
+  if (authorOf(pair) === 'agent') return set.name !== 'utilization'
+  return section === 'nodes' ? set.name === 'instance_attributes' && nodeState.test(name) : clusterState.test(name)
 }
 
 /** Operators and agents also set these values by command. The text shows them, but leaving one out does not delete it. */
-export function isSetByCommand(section: string, set: Element, { attributes: { name = '' } }: Element): boolean {
-  if (section === 'crm_config') return /^(?:maintenance-mode|stop-all-resources|cluster-name|have-watchdog)$/.test(name)
+export function isSetByCommand(section: string, set: Element, pair: Element): boolean {
+  const { name = '' } = pair.attributes
+  if (authorOf(pair) !== undefined) return true
+  if (section === 'crm_config') return clusterHolds.has(name) || name === 'cluster-name' || name === 'have-watchdog'
   if (section !== 'resources') return section === 'nodes'
-  return set.name === 'meta_attributes' && /^(?:target-role|is-managed|maintenance)$/.test(name)
+  return set.name === 'meta_attributes' && resourceHolds.has(name)
+}
+
+/** Labels what a tool has written, unless its name shows already that it is running state. */
+export function asWrittenBy(author: Author, before: Element, after: Element): Element {
+  return withAuthor(
+    before,
+    after,
+    author,
+    (section, set, pair) => isStatePair(section, set, pair) || isState({ section, element: set }),
+  )
 }
 
 export function withoutState({ section, element }: CibObject): CibObject {

@@ -12,7 +12,7 @@ import {
 import { element, isElement } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { unknownName, WrongRequest } from '../wrong-request.ts'
-import { isDrbdBan } from './running-state.ts'
+import { keepingHolds } from './holds.ts'
 import { idOf, isClone, lineageOf, membersOf, nodeIn, unameOf, withSection } from './tree.ts'
 
 export function withObject(root: Element, added: CibObject): Element {
@@ -53,14 +53,11 @@ function renamed(one: Element, from: string, to: string): Element {
   return { ...one, attributes, children: one.children.map(child => renamed(child, from, to)) }
 }
 
-/** Removes a group or clone with its constraints, and keeps its members. */
+/** Removes a group or clone with its constraints, and keeps its members, with the stops and bans that it had. */
 export function dissolved(root: Element, id: string, kind: 'group' | 'clone'): Element {
   const named = kind === 'clone' ? lineageOf(root, id).find(isClone) : standalone(root, id)
   if (!named || (kind === 'group' && named.name !== kind)) throw new WrongRequest(`${id} is not a ${kind}`)
-  const constraints = within(root, 'configuration', 'constraints')?.children ?? []
-  const ban = constraints.find(one => isDrbdBan(one) && one.attributes.rsc === idOf(named))
-  if (ban) throw new WrongRequest(`${idOf(named)} must stay while ${idOf(ban)} bans an outdated copy`)
-  return without(root, new Set([idOf(named)]))
+  return keepingHolds(root, without(root, new Set([idOf(named)])))
 }
 
 /** Removes resources with their members, and everything that refers to them. A group or clone goes with its last member. */

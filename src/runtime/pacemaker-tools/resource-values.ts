@@ -1,6 +1,7 @@
 import { type About, emptyContext } from '../../../gen/policy/values.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
+import { asWrittenBy } from '../../policy/edits/running-state.ts'
 import { idOf, isClone, lineageOf, membersOf } from '../../policy/edits/tree.ts'
 import { ownValue, type Pair, type ValueSet, withValue } from '../../policy/edits/values.ts'
 import { textsOf } from '../../policy/parameters.ts'
@@ -97,7 +98,11 @@ async function setOwnValue(resource: string, kind: ValueSet, { name, value }: Pa
     )[0]
   const before = stored()
   const summary = `${value === null ? 'delete' : 'set'} ${name} of ${resource}`
-  await target.cluster().edit({ summary, change: asChange(root => withValue(root, resource, kind, { name, value })) })
+  const { edit, author } = target.cluster()
+  await edit({
+    summary,
+    change: asChange(root => asWrittenBy(author, root, withValue(root, resource, kind, { name, value }))),
+  })
   const after = stored()
   if (!after) return before ? `Deleted '${resource}' option: id=${before.id} name=${name}\n` : ''
   return `Set '${resource}' option: id=${after.id}${before ? '' : ` set=${after.set}`} name=${name} value=${value}\n`

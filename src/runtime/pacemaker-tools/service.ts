@@ -2,6 +2,7 @@ import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { Configuration } from '../../../gen/cluster/messages.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
+import { type Author, withOverridesRecorded } from '../../policy/edits/authorship.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Handlers } from '../daemon/service.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
@@ -60,7 +61,13 @@ export function withTools(
   }
 
   async function edit(request: EditRequest): Promise<Output> {
-    const { warnings = [] } = checked(await editor.edit(request)) as { readonly warnings?: readonly string[] }
+    const change: EditRequest['change'] = root => {
+      const result = request.change(root)
+      return 'error' in result ? result : withOverridesRecorded(root, result)
+    }
+    const { warnings = [] } = checked(await editor.edit({ ...request, change })) as {
+      readonly warnings?: readonly string[]
+    }
     return { code: exit.ok, stdout: '', stderr: warnings.map(one => `warning: ${one}\n`).join('') }
   }
 
@@ -75,7 +82,7 @@ export function withTools(
     return outcome()
   }
 
-  function live(client: number): LiveCluster {
+  function live(client: number, author: Author): LiveCluster {
     const { members, quorate } = quorumReport(node, state())?.verdict ?? controller()
     const nodeOf = (id: number): ClusterNode => ({
       id,
@@ -96,7 +103,8 @@ export function withTools(
       },
       attributes: () => [...attributesOf(node, state()), ...offlineAttributesOf(node, state())],
       setTransient: async change => void (await ask({ do: 'attribute-set', offline: true, ...change }, client)),
-      setPermanent: async change => void (await ask({ do: 'cib-attribute', ...change }, client)),
+      setPermanent: async change => void (await ask({ do: 'cib-attribute', ...change, author }, client)),
+      author,
       edit,
       byHand: manual,
       ask: request => ask(request, client),
@@ -113,7 +121,7 @@ export function withTools(
         withStatus: () => withStatus(configuration(), node, state()),
         verbatim: ({ status }) => (status ? withStatus(editor.current(), node, state()) : editor.current()),
         fencings: () => fenceHistoryOf(node, state()),
-        cluster: () => live(client),
+        cluster: () => live(client, request.instance ? 'agent' : 'tool'),
       }
       return runTool(request, request.cib === undefined ? target : fileTarget(request.cib, now))
     },

@@ -1,5 +1,6 @@
 import { readMs } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import type { Author } from '../../policy/edits/authorship.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Request } from '../protocol/request.ts'
 import { versionText } from '../protocol/tool-requests.ts'
@@ -50,6 +51,8 @@ export interface LiveCluster {
   readonly lastRingsOf: (id: number) => { readonly lastShared: number | null; readonly lastFenced: number | null }
   readonly attributes: () => readonly TransientAttribute[]
   readonly setTransient: (change: TransientChange) => Promise<void>
+  /** Who has called the tool. */
+  readonly author: Author
   readonly setPermanent: (change: PermanentChange) => Promise<void>
   /** The output contains the warnings about the change. */
   readonly edit: (request: EditRequest) => Promise<Output>

@@ -31,6 +31,8 @@ export const cibVerbs = {
     id: optional(printableName),
     name: printableName,
     value: nullable(value),
+    /** Who has called `crm_attribute`. Applying a text then keeps the value. */
+    author: optional(text('agent or tool', /^(?:agent|tool)$/)),
   },
   /** Refused if the CIB's ACLs apply to this user. */
   'cib-access': { user: text() },

@@ -2,6 +2,7 @@ import { activeRecordAfter, hasAgent, recordedParameters, usesRecordedCall } fro
 import type { Cluster, Planned } from '../../../gen/cluster/messages.ts'
 import { comparesFailure, type Job } from '../../../gen/cluster/outcomes.ts'
 import type { Notice } from '../../../gen/cluster/recovery.ts'
+import { formerOperations } from '../../../gen/policy/cib.ts'
 import { type Action, allNamed, type Work_ } from '../../../gen/policy/state.ts'
 import { key, mapOf, rec } from '../../core/value.ts'
 import { type Attributes, attributesIn, featureSet } from '../../policy/graph/attributes.ts'
@@ -147,7 +148,7 @@ export function agentCalls(sources: Sources): AgentCalls {
         parameters: parametersFor(call, started?.parameters),
         // The expected exit code is for the controller.
         meta: defined({
-          ...(!call.planned && cloneMetaOf(task, recorded)),
+          ...((!call.planned || meta.clone_max === undefined) && cloneMetaOf(task, recorded)),
           ...meta,
           op_target_rc: undefined,
           ...(notice && metaOf(notice)),
@@ -189,14 +190,17 @@ export function planOf({ cluster, host, transition: { work, synapses } }: Planne
   }
 }
 
-export function callIn({ cluster, host, attributesOf }: Plan, { name, task }: Job, action: Action): Call {
+export function callIn({ cluster, host, attributesOf }: Plan, { name, task, timeout }: Job, action: Action): Call {
   const ofResource = parametersOf(cluster, host, name)
+  const attributes = attributesOf(action, task)
+  // The XML no longer has the operations of a deleted resource.
+  const isDeleted = formerOperations(cluster.cib, name).size > 0
   return {
     source: cluster.source,
     action,
     planned: true,
     ofResource,
-    attributes: attributesOf(action, task),
+    attributes: isDeleted ? { ...attributes, meta: { ...attributes.meta, timeout: String(timeout) } } : attributes,
     first: true,
   }
 }
@@ -227,7 +231,7 @@ function parametersFor({ attributes, ofResource }: Call, started: Texts | undefi
   return started ? new Map(recordedParameters(mapOf([...started]), mapOf([...all]), mapOf([...ofResource]))) : all
 }
 
-/** A stop or demotion without a plan gets the clone's attributes from the start, because agents validate them. */
+/** A stop or demotion without a plan, or of a deleted clone, gets the clone's attributes from the start, because agents validate them. */
 function cloneMetaOf(task: string, recorded: Operation | undefined): Values {
   const names = /^(?:(?:clone|promot|master|globally)|notify$)/
   const all = task === 'stop' || task === 'demote' ? [...(recorded?.meta ?? [])] : []

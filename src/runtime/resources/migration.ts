@@ -7,7 +7,7 @@ import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'
 import { clusterOf, nameIn, withEncryptedSource } from './cluster.ts'
 
-/** Upgrades the stored state of earlier releases, which may lack the home, the commit state and the calls of `on`. */
+/** Upgrades the stored state of earlier releases, which may lack the home, the commit state, the deletions and the calls of `on`. */
 export function withCurrentCib(stored: Stored): Stored | string {
   const now = withConfiguration(stored)
   if (typeof now === 'string' || !now.CibStore) return now
@@ -15,6 +15,7 @@ export function withCurrentCib(stored: Stored): Stored | string {
   return {
     ...now,
     CibStore: { ...now.CibStore, recordedHome, recordedCommit },
+    Controller: { deletions: [], ...now.Controller },
     FenceScheduler: { storedCalls: [], ...now.FenceScheduler },
   }
 }

@@ -25,6 +25,7 @@ import { ringName } from '../ring/ring-name.ts'
 import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { nameIn } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
+import { deletionNotes } from './deletion-notes.ts'
 import { failedPlanNotes, lacksPlan } from './failed-plans.ts'
 import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
@@ -161,6 +162,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
+      ...deletionNotes(cib, resources),
       ...lockNotes(controller),
       ...storageNotes(controller),
       ...ticketNotes(cib, resources),

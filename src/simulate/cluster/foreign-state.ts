@@ -46,7 +46,7 @@ export function plantForeignState(world: World, machine: Machine, twin: boolean)
       recordedCommit: null,
       recordedHome: rec({ ...replicator.home, firstCib: 'other', ...(!twin && { keys: setOf(['other']) }) }),
     },
-    Controller: { seen: mapOf(members.map(({ id }) => [id, ring.seq] as const)) },
+    Controller: { seen: mapOf(members.map(({ id }) => [id, ring.seq] as const)), deletions: setOf([]) },
     Leases: { revoked: mapOf(site.tickets.map(name => [name, rec({ ring, index: 0 })] as const)) },
   }
   const { stack } = host.node

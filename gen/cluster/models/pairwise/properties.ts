@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '96e4603de65f17c6451fd67a84c7c7af8ff8db4f0a1a8773c09b36c800770e9a',
+  hash: '3ccf6228d6eb65922fb837a00d8e9ab325591671b69630f442f4b50fbdcb33a9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,9 +1,11 @@
 import { afterCleanup, withoutReplacedAgents } from '../../../../gen/cluster/cleanup.ts'
+import { deletionsBetween, withDeletions } from '../../../../gen/cluster/deletions.ts'
 import { withSafeMigrationsByDigest } from '../../../../gen/cluster/migration.ts'
 import { nodeHistoryOf } from '../../../../gen/cluster/outcomes.ts'
 import { asFenced } from '../../../../gen/cluster/peers.ts'
 import { cleanupEndsLock } from '../../../../gen/cluster/shutdown-locks.ts'
 import type { Deed } from '../../../../gen/cluster/steps.ts'
+import type { Cib } from '../../../../gen/policy/cib.ts'
 import { lacksFenceDevice, optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import { applyEvent, cleanUpResources } from '../../../../gen/survival/faults.ts'
 import { type Scene, violationsIn } from '../../../../gen/survival/properties.ts'
@@ -79,6 +81,7 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
     ),
     proposal,
     now,
+    proposal.cib && !proposal.interim ? before.subject.input.cib : undefined,
   )
   const { reaction, scene, subject } = after
   const deeds = reaction.done.items
@@ -190,15 +193,17 @@ function withTransient(root: Element, { transient }: Proposal): Element {
   }))
 }
 
-/** `reaction` is the part of `scene` that follows without another event. */
-function settled(root: Element, proposal: Proposal, now: number): Settled & { readonly reaction: Scene } {
+/** `reaction` is the part of `scene` that follows without another event. `former` is the configuration that `root` replaces. */
+function settled(root: Element, proposal: Proposal, now: number, former?: Cib): Settled & { readonly reaction: Scene } {
   const subject = new Subject(documentOf(root, now))
   const scope = scopeOf(subject.document, subject.input)
   const reactor = new Reactor(scope.site, newTally())
   // A reactor caches plans by status alone, so each configuration needs its own.
   const interim =
     proposal.interim && new Reactor(scope.site, newTally()).settle(reconfigured(scope, proposal.interim).start)
-  const start = interim ? reconfigured({ ...scope, start: interim.at }, root).start : startOf(scope, proposal)
+  const plain = interim ? reconfigured({ ...scope, start: interim.at }, root).start : startOf(scope, proposal)
+  const deletions = former && deletionsBetween(former, plain.cib, setOf([]))
+  const start: Situation = deletions ? rec({ ...plain, cib: withDeletions(plain.cib, deletions) }) : plain
   const following = (earlier: Scene | undefined, last: Scene): Scene =>
     rec({ ...last, done: new List([...(earlier?.done ?? []), ...last.done]) })
   const reaction = following(interim, cleansNothing(scope, proposal) ? reactor.rest(start) : reactor.react(start))

@@ -1,16 +1,17 @@
 import { differenceOf } from '../../../formats/cib/crm/difference.ts'
-import { diffOf } from '../../../formats/cib/patchset.ts'
 import { schemaErrors } from '../../../formats/cib/schema/validate.ts'
 import { descendants } from '../../../formats/cib/text/elements.ts'
 import { printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { fitted } from '../../../policy/edits/fit.ts'
+import { emptiedSections } from '../../../policy/edits/losses.ts'
 import { disabled } from '../../../policy/edits/roles.ts'
 import { devicesIn } from '../../../policy/edits/structure.ts'
-import { type Edit, idOf, membersOf } from '../../../policy/edits/tree.ts'
+import { type Agreed, patchBetween, rebased, type Store, swapped } from '../../../policy/edits/swap.ts'
+import { type Edit, idOf, membersOf, withSection } from '../../../policy/edits/tree.ts'
+import { WrongRequest } from '../../../policy/wrong-request.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
-import type { ResourceStatus, ResourcesStatus } from '../../../runtime/resources/status.ts'
-import { type Ask, cibIn, type NodeRequest, requestTimeoutMs } from '../../shared/live.ts'
+import { type Ask, cibIn, type NodeRequest } from '../../shared/live.ts'
 import {
   type Change,
   type ChangeOptions,
@@ -22,6 +23,7 @@ import {
 } from '../change.ts'
 import { started, stranded } from '../goals.ts'
 import { Agents } from './agents.ts'
+import { noStops, type Stops, stopsFor, whyNotStopped } from './deleting.ts'
 import { type Mistake, newMistakes } from './mistakes.ts'
 
 export interface ReviseOptions extends ChangeOptions {
@@ -38,11 +40,18 @@ export interface Revision {
   readonly edit: Edit
   /** The file to which the positions of new elements refer. */
   readonly file?: string
-  /** Throws unless the operator agrees that these resources are deleted. */
-  readonly confirm?: (deleted: readonly string[]) => Promise<void>
+  /** The CIB that the operator has seen. By default it is the present one. */
+  readonly base?: Element
+  /** Throws unless the operator agrees to these losses. */
+  readonly confirm?: (losses: Losses) => Promise<void>
 }
 
-const attempts = 10
+export interface Losses {
+  /** The ids of the deleted resources. */
+  readonly deleted: readonly string[]
+  /** The kinds of statements of which none is left, such as `constraints`. */
+  readonly emptied: readonly string[]
+}
 
 /** The CIB without its status. Its elements are in line 0, which distinguishes them from those of a file. */
 export async function storedCib(node: Ask, epoch?: number): Promise<Element> {
@@ -71,41 +80,35 @@ export function mistakeLines(mistakes: readonly Mistake[], file?: string): strin
   )
 }
 
-/** Edits the CIB in this process, checks the result, and sends the difference as a patch. Resources stop before they are deleted. */
+/** Edits the CIB in this process, checks the result, and stores it as one change. It then waits until the deleted resources have stopped. */
 export async function revise(node: Ask, revision: Revision, options: ReviseOptions): Promise<number> {
+  const { edit, base, confirm } = revision
   const summary = options.message ?? revision.summary
-  const before = await storedCib(node)
-  const after = fitted(revision.edit(before), before)
+  const before = base ?? (await storedCib(node))
+  const after = fitted(edit(before), before)
   await check(node, before, after, revision, options)
   const revised = revisedBetween(before, after)
   const { deleted } = revised
-  const active = options.stop === false ? [] : await stoppable(node, deleted)
-  const stopping: Edit = root => active.reduce((cib, id) => disabled(cib, id), root)
-  const request = patchRequest(before, after, summary)
-
-  function asAgreed(root: Element): Element {
-    const next = root === before ? after : fitted(revision.edit(root), root)
-    const [added] = resourcesOnlyIn(root, next).filter(one => !deleted.includes(idOf(one)))
-    if (added) throw new Refusal(`${idOf(added)} was created meanwhile, and would be deleted too`)
-    return next
-  }
+  const emptied = confirm && revised.changed ? emptiedSections(before, after, deleted) : []
+  const stops = (): Promise<Stops> => (options.stop === false ? Promise.resolve(noStops) : stopsFor(node, deleted))
+  const expected = await stops()
+  const request: NodeRequest = { do: 'cib-patch', patch: patchBetween(before, after), summary }
 
   async function make(): Promise<ChangeResult> {
-    if (deleted.length > 0) {
-      // Nothing may stop for a change that the node would refuse.
+    if (deleted.length + emptied.length > 0) {
+      // The operator is not asked about a change that the node would refuse.
       await cibChange({ ...request, dryRun: true } as NodeRequest, undefined, 'checked').make(node)
-      await revision.confirm?.(deleted)
+      await confirm?.({ deleted, emptied })
     }
-    if (active.length === 0) return send(node, before, asAgreed, summary)
-    await send(node, before, stopping, `disable ${active.join(', ')} before deletion`)
-    try {
-      await untilStopped(node, active, timeoutMsOf(options))
-      return await send(node, await storedCib(node), asAgreed, summary)
-    } catch (error) {
-      throw error instanceof Refusal
-        ? new Refusal(`${error.message}\nDisabled, but not deleted: ${active.join(', ')}`)
-        : error
-    }
+    const { active, areOrdered } = await stops()
+    const agreed = { before, after, edit }
+    if (!areOrdered && active.length > 0) return afterDisabling(node, agreed, active, summary, options)
+    const made = await swapped(storeAt(node, summary), agreed)
+    const problem = active.length > 0 ? await whyNotStopped(node, active, timeoutMsOf(options)) : undefined
+    if (problem === undefined) return made
+    throw new Refusal(
+      `${problem}\nThe change is stored as epoch ${made.epoch}. See muster resource status for what is left`,
+    )
   }
 
   const created = resourcesOnlyIn(after, before).filter(one => one.name === 'primitive')
@@ -114,16 +117,22 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
     make,
     propose: async (_, live) => ({
       ...(revised.changed && (await cibChange(request).propose(node, live))),
-      ...(active.length > 0 && { interim: cibIn(printVerbatim(stopping(before))) }),
+      ...(!expected.areOrdered &&
+        expected.active.length > 0 && { interim: cibIn(printVerbatim(expected.active.reduce(disabled, before))) }),
     }),
     unmet: (was, now) => created.flatMap(one => started(idOf(one))(was, now)),
     warnings: (was, now) => stranded(was, { ...now, resources: now.resources.filter(one => !one.removed) }),
   }
+  if (options.dryRun && emptied.length > 0) process.stderr.write(emptiedWarning(emptied))
   if (devicesIn(before).length > 0 && devicesIn(after).length === 0) process.stderr.write(lastDeviceWarning)
   return carryOut(node, change, options).catch((error: unknown) => {
     throw error instanceof Refusal ? repositioned(error, after, revision.file) : error
   })
 }
+
+export const emptiedText = (emptied: readonly string[]): string => emptied.map(one => `all ${one}`).join(', ')
+export const emptiedWarning = (emptied: readonly string[]): string =>
+  `warning: this removes ${emptiedText(emptied)}. If the text was cut off, muster cib rollback undoes the change\n`
 
 const lastDeviceWarning =
   'warning: this leaves no fence device. Without sbd or stonith-enabled=false, nothing will start or stop\n'
@@ -149,42 +158,55 @@ async function check(
   for (const line of lines) process.stderr.write(`warning: ${line}\n`)
 }
 
-function patchRequest(before: Element, after: Element, summary: string, epoch?: number): NodeRequest {
-  return { do: 'cib-patch', patch: printVerbatim(diffOf(before, after)), summary, epoch }
-}
-
-/** A compare-and-swap on the epoch. An agent may raise that at any time, so the edit is then repeated on the new CIB. */
-async function send(node: Ask, root: Element, edit: Edit, summary: string, attempt = 1): Promise<ChangeResult> {
-  const [next, epoch] = [edit(root), Number(root.attributes.epoch)]
-  const request = patchRequest(root, next, summary, epoch)
-  try {
-    if (printVerbatim(next) !== printVerbatim(root)) return await cibChange(request).make(node)
+function storeAt(node: Ask, summary: string): Store<ChangeResult> {
+  async function write(patch: string, epoch: number, changes: boolean): Promise<ChangeResult> {
+    const request: NodeRequest = { do: 'cib-patch', patch, summary, epoch }
+    if (changes) return cibChange(request).make(node)
     // The empty patch proves that this node's CIB is the cluster's.
     await node(request)
     return { done: true, epoch }
-  } catch (error) {
-    if (attempt === attempts || !(error instanceof Refusal && error.message.startsWith('stale version'))) throw error
-    return send(node, await storedCib(node), edit, summary, attempt + 1)
+  }
+  return {
+    read: () => storedCib(node),
+    write: (...change) =>
+      write(...change).catch((error: unknown) =>
+        error instanceof Refusal && error.message.startsWith('stale version') ? undefined : Promise.reject(error),
+      ),
   }
 }
 
-async function activeAmong(node: Ask, ids: readonly string[]): Promise<ResourceStatus[]> {
-  const { resources } = await node<ResourcesStatus>({ do: 'resources' })
-  return resources.filter(one => ids.includes(one.name) && one.on.length + one.doing.length > 0)
+/** During a rolling upgrade, only a change that disables the resources stops them in their order. */
+async function afterDisabling(
+  node: Ask,
+  agreed: Agreed,
+  active: readonly string[],
+  summary: string,
+  options: ReviseOptions,
+): Promise<ChangeResult> {
+  const disabling: Edit = root => fitted(active.reduce(disabled, root), root)
+  const stopped = disabling(agreed.before)
+  const first = { before: agreed.before, after: stopped, edit: disabling }
+  await swapped(storeAt(node, `disable ${active.join(', ')} before deletion`), first)
+  try {
+    const problem = await whyNotStopped(node, active, timeoutMsOf(options))
+    if (problem !== undefined) throw new Refusal(problem)
+    // The edit must not take the first change for an operator's, and keep it.
+    const edit: Edit = root => agreed.edit(withResourcesOf(agreed.before, root, stopped))
+    const now = await storedCib(node)
+    const after = rebased({ before: stopped, after: agreed.after, edit }, now)
+    return await swapped(storeAt(node, summary), { before: now, after, edit })
+  } catch (error) {
+    if (!(error instanceof Refusal || error instanceof WrongRequest)) throw error
+    throw new Refusal(`${error.message}\nDisabled, but not deleted: ${active.join(', ')}`)
+  }
 }
 
-async function stoppable(node: Ask, ids: readonly string[]): Promise<string[]> {
-  const active = await activeAmong(node, ids)
-  const held = active.find(one => one.unmanaged || one.blocked)
-  if (!held) return active.map(one => one.name)
-  const why = held.blocked ? 'blocked after a failure' : 'unmanaged or in maintenance'
-  throw new Refusal(`${held.name} is ${why}, so it cannot be stopped. To delete it all the same, use --no-stop`)
-}
-
-async function untilStopped(node: Ask, ids: readonly string[], timeout: number): Promise<void> {
-  await node({ do: 'resources-wait', timeout }, timeout + requestTimeoutMs)
-  const [left] = await activeAmong(node, ids)
-  if (left) throw new Refusal([`${left.name} has not stopped`, ...left.failures].join(': '))
+/** `root` with the resources of `original`, provided that its own are still those of `expected`. */
+function withResourcesOf(original: Element, root: Element, expected: Element): Element {
+  const sectionOf = (cib: Element): Element => within(cib, 'configuration', 'resources') as Element
+  if (printVerbatim(sectionOf(root)) !== printVerbatim(sectionOf(expected)))
+    throw new Refusal('the resources have been changed meanwhile')
+  return withSection(root, 'resources', () => sectionOf(original).children)
 }
 
 /** Makes a change of an older command warn of the parameters that `revise` would refuse. */

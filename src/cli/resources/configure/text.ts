@@ -14,13 +14,24 @@ import { ParseError } from '../../../formats/cib/text/words.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { bytesOf } from '../../../formats/input/files.ts'
 import { xmlTextIn } from '../../../formats/input/xml-text.ts'
-import { applied, type Origin } from '../../../policy/edits/apply.ts'
+import { applied } from '../../../policy/edits/apply.ts'
+import type { Origin } from '../../../policy/edits/holds.ts'
 import { shownObjects } from '../../../policy/edits/running-state.ts'
 import type { Edit } from '../../../policy/edits/tree.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
+import type { ResourcesStatus } from '../../../runtime/resources/status.ts'
 import type { Ask } from '../../shared/live.ts'
 import { codes, Misuse, revisedText } from '../change.ts'
-import { mistakeLines, type ReviseOptions, revise, revisedBetween, storedCib } from './revise.ts'
+import {
+  emptiedText,
+  emptiedWarning,
+  type Losses,
+  mistakeLines,
+  type ReviseOptions,
+  revise,
+  revisedBetween,
+  storedCib,
+} from './revise.ts'
 
 export interface TextOptions extends ReviseOptions {
   readonly showSecrets?: boolean
@@ -49,6 +60,10 @@ export async function diff(node: Ask, options: TextOptions, file: string): Promi
     ...revisedBetween(before, after),
     ...(options.showSecrets && { difference: differenceOf(before, after, 'shown') }),
   }
+  if (!(await node<ResourcesStatus>({ do: 'resources' })).quorate)
+    process.stderr.write(
+      "warning: this partition has no quorum, so its configuration may be older than the cluster's\n",
+    )
   process.stdout.write(options.json ? `${JSON.stringify(revised)}\n` : revisedText(revised, 'planned'))
   return Number(revised.changed)
 }
@@ -78,20 +93,12 @@ async function editUntilAccepted(node: Ask, opened: Element, file: string, optio
   const editor = process.env.VISUAL || process.env.EDITOR || 'vi'
   if (spawnSync('sh', ['-c', `${editor} "$1"`, 'sh', file], { stdio: 'inherit' }).status !== 0)
     throw new Refusal(`the editor (${editor}) has failed, so nothing was changed`)
-  const textOf = (root: Element): string => printObjects(shownObjects(root), 'shown')
-  if (textOf(await storedCib(node)) !== textOf(opened))
-    throw new Refusal(
-      'the configuration has changed meanwhile. Compare your text with muster cib diff, and then apply it',
-    )
   try {
-    return await revise(
-      node,
-      { summary: 'edit', edit: applying(file, 'edit'), file, confirm: confirming(options) },
-      options,
-    )
+    const revision = { summary: 'edit', edit: applying(file, 'edit'), base: opened, file }
+    return await revise(node, { ...revision, confirm: confirming(options) }, options)
   } catch (error) {
-    if (!(error instanceof Refusal || error instanceof Misuse) || !(await agrees(`${error.message}\nEdit it again?`)))
-      throw error
+    const isCorrectable = error instanceof Refusal || error instanceof Misuse
+    if (!isCorrectable || !(await agrees(`${error.message}\nEdit it again?`))) throw error
     return editUntilAccepted(node, opened, file, options)
   }
 }
@@ -127,16 +134,22 @@ function positioned<T>(file: string, read: () => T): T {
   }
 }
 
-function confirming({ allowDelete }: TextOptions): (deleted: readonly string[]) => Promise<void> {
-  return async deleted => {
-    if (allowDelete || (await agrees(`Stop and delete ${deleted.join(', ')}?`))) return
-    throw new Refusal(`this would delete ${deleted.join(', ')}. Nothing was changed; to agree, use --allow-delete`)
+function confirming({ allowDelete }: TextOptions): (losses: Losses) => Promise<void> {
+  return async ({ deleted, emptied }) => {
+    if (deleted.length > 0 && !allowDelete && !(await agrees(`Stop and delete ${deleted.join(', ')}?`)))
+      throw new Refusal(`this would delete ${deleted.join(', ')}. Nothing was changed; to agree, use --allow-delete`)
+    if (emptied.length === 0) return
+    if (allowDelete || !isInteractive()) process.stderr.write(emptiedWarning(emptied))
+    else if (!(await agrees(`Remove ${emptiedText(emptied)}?`)))
+      throw new Refusal(`this would remove ${emptiedText(emptied)}. Nothing was changed`)
   }
 }
 
+const isInteractive = (): boolean => process.stdin.isTTY && process.stderr.isTTY
+
 /** Without a terminal, or at the end of its input, the answer is no. */
 async function agrees(question: string): Promise<boolean> {
-  if (!process.stdin.isTTY || !process.stderr.isTTY || process.stdin.readableEnded) return false
+  if (!isInteractive() || process.stdin.readableEnded) return false
   process.stderr.write(`${question} [y/N] `)
   const lines = createInterface({ input: process.stdin })
   const { value = '' } = await lines[Symbol.asyncIterator]().next()

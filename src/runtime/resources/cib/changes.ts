@@ -1,7 +1,11 @@
 import { applyPatchset } from '../../../formats/cib/patchset.ts'
 import { printVerbatim, readVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
+import { authorOf } from '../../../policy/edits/authorship.ts'
+import { exposedCopies } from '../../../policy/edits/kept-bans.ts'
 import { isDrbdBan } from '../../../policy/edits/running-state.ts'
+import { idOf } from '../../../policy/edits/tree.ts'
+import { withPair } from '../../../policy/edits/values.ts'
 
 // The effect of a patch or a rollback on an exported CIB.
 
@@ -46,11 +50,12 @@ export function drbdBansIn(root: Element): readonly Element[] {
   return locations.filter(isDrbdBan)
 }
 
-/** Warns of each such constraint that a replacement of the whole CIB removes. */
+/** Warns of each such constraint that a replacement of the whole CIB removes, also if it renames the resource. */
 export function lostBanWarnings(current: Element, next: Element): string[] {
   const kept = new Set(drbdBansIn(next).map(one => one.attributes.id))
+  const exposed = new Set(exposedCopies(current, next).map(one => one.record))
   return drbdBansIn(current)
-    .filter(one => !kept.has(one.attributes.id) && hasResourceOf(next, one))
+    .filter(one => exposed.has(idOf(one)) || (!kept.has(one.attributes.id) && hasResourceOf(next, one)))
     .map(({ attributes }) => `this removes ${attributes.id}, so an outdated copy of ${attributes.rsc} can be promoted`)
 }
 
@@ -71,10 +76,24 @@ export function rolledBack(current: Element, old: Element): Element {
     ...found,
     children: [...found.children.filter(one => !ofAgents(one)), ...section('crm_config').children.filter(ofAgents)],
   }))
+  const withValues = section('crm_config').children.reduce(
+    (root, set) =>
+      set.children
+        .filter(pair => authorOf(pair) === 'agent')
+        .reduce((cib, pair) => withWritten(cib, idOf(set), pair), root),
+    withProperties,
+  )
   const [oldBans, bans] = [drbdBansIn(old), drbdBansIn(current).filter(one => hasResourceOf(old, one))]
-  if (oldBans.length + bans.length === 0) return withProperties
-  return updating(withProperties, ['configuration', 'constraints'], found => ({
+  if (oldBans.length + bans.length === 0) return withValues
+  return updating(withValues, ['configuration', 'constraints'], found => ({
     ...found,
     children: [...found.children.filter(one => !oldBans.includes(one)), ...bans],
   }))
+}
+
+function withWritten(root: Element, set: string, { attributes: { id, name = '', value = '' } }: Element): Element {
+  const pair = { section: 'crm_config', set, name }
+  const has = (one: Element): boolean => one.attributes.id === id && one.attributes.value === value
+  if (within(root, 'configuration', 'crm_config')?.children.some(one => one.children.some(has))) return root
+  return withPair(withPair(root, { ...pair, value: null }), { ...pair, id, value })
 }

@@ -1,6 +1,9 @@
 import { diffOf } from '../../../formats/cib/patchset.ts'
 import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
+import { type Author, withOverridesRecorded } from '../../../policy/edits/authorship.ts'
+import { exposedCopies } from '../../../policy/edits/kept-bans.ts'
+import { asWrittenBy } from '../../../policy/edits/running-state.ts'
 import { findNode } from '../../../policy/edits/tree.ts'
 import { type SectionPair, withPair } from '../../../policy/edits/values.ts'
 import type { Handlers } from '../../daemon/service.ts'
@@ -64,7 +67,12 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     'cib-rollback': async ({ to, epoch, dryRun, checkAgents, summary = `rollback to epoch ${to}` }) => {
       const old = exportedAt(configuration(), to)
       if ('error' in old) return old
-      const result = await submit(dryRun, { summary, epoch, checkAgents, change: root => rolledBack(root, old) })
+      const change: EditRequest['change'] = root => {
+        const next = rolledBack(root, old)
+        const [exposed] = exposedCopies(root, next)
+        return exposed && checkAgents ? { error: exposed.message } : next
+      }
+      const result = await submit(dryRun, { summary, epoch, checkAgents, change })
       if ('error' in result || diffOf(old, rolledBack(editor.current(), old)).children.length === 0) return result
       const warning =
         "node attributes (standby too), agents' replication properties and DRBD's bans are not rolled back"
@@ -73,12 +81,16 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
   }
 }
 
-function setPair({ edit }: Editor, pair: SectionPair): Promise<EditResult> {
-  const { section, node, name, value } = pair
+function setPair({ edit }: Editor, pair: SectionPair & { readonly author?: string | undefined }): Promise<EditResult> {
+  const { section, node, name, value, id, author } = pair
+  const changed = (root: Element): Element => {
+    const made = withOverridesRecorded(root, withPair(root, pair))
+    return author && id === undefined ? asWrittenBy(author as Author, root, made) : made
+  }
   return edit({
     summary: `${value === null ? 'delete' : 'set'} ${name} ${section === 'nodes' ? `of node ${node}` : `in ${section}`}`,
     change: root =>
-      section === 'nodes' && !findNode(root, node) ? { error: `there is no node ${node}` } : withPair(root, pair),
+      section === 'nodes' && !findNode(root, node) ? { error: `there is no node ${node}` } : changed(root),
   })
 }
 

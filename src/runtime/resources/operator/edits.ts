@@ -1,6 +1,7 @@
 import { afterDuration, readDuration } from '../../../formats/cib/dates.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
+import { withOverridesRecorded } from '../../../policy/edits/authorship.ts'
 import { banned, cleared, moved, type Placement, withoutExpired } from '../../../policy/edits/placement.ts'
 import { disabled, enabled, inMaintenance } from '../../../policy/edits/roles.ts'
 import { withStandby } from '../../../policy/edits/standby.ts'
@@ -32,7 +33,7 @@ export function editRequestOf(command: EditCommand, withStatus: Edit, now: numbe
   return {
     summary: summaryOf(command),
     epoch: command.epoch,
-    change: asChange(root => edited(root, command, now), placing ? withStatus : undefined),
+    change: asChange(root => withOverridesRecorded(root, edited(root, command, now)), placing ? withStatus : undefined),
   }
 }
 

@@ -1,0 +1,250 @@
+// Written by `npm run gen` from spec/cluster/models/deletions.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, Site } from '../../../src/core/machine.ts'
+import { alter, concat, emptySet, has, size, union, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Cluster,
+  type Ended,
+  EndedShape,
+  type Inherited,
+  InheritedShape,
+  type Run,
+  RunShape,
+  type TicketStopped,
+  TicketStoppedShape,
+} from '../../cluster/messages.ts'
+import { sized, value, withOption } from '../../cluster/models/cibs.ts'
+import { probe } from '../../cluster/models/world.ts'
+import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import type { Operation, ResourceEntry } from '../../policy/cib.ts'
+import { exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
+import { unknown_ } from '../../policy/state.ts'
+import type { Block, Value } from '../../policy/values.ts'
+
+/** One change deletes or renames the members of a running group (`cluster/deletions`). */
+
+const file = 'spec/cluster/models/deletions.mu'
+const { itemAt, range } = partialOps(file)
+
+const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
+const takes$ = maker<Takes>('kind', 'job')
+const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const Ended$ = maker<Ended>('kind', 'job', 'ending')
+
+export const stopTimeout: number = 300000
+
+/**
+ * A cluster without fencing, whose only resource is a group of these primitives. They have a long timeout for their stops.
+ * (spec/cluster/models/deletions.mu:22)
+ */
+export function grouped(count: number, names: List<string>): Cluster {
+  const cluster = withOption(sized(count), 'stonith-enabled', false)
+  const values = mapOf<string, Value>([['timeout', value('', null, stopTimeout)]])
+  const member = alter(itemAt(cluster.cib.resources, 0, '25:16'), {
+    parent: 0,
+    operations: List.of<Operation>(
+      Operation$({ name: taskStop, interval: 0, role: unknown_, values, blocks: List.of<Block>() }),
+    ),
+  })
+  const group = alter(itemAt(cluster.cib.resources, 0, '29:15'), {
+    name: 'site',
+    sort: 'Group',
+    members: range(1, size(names), '29:86'),
+  })
+  const resources = size(names) === 0
+    ? List.of<ResourceEntry>()
+    : concat(List.of<ResourceEntry>(group), new List<ResourceEntry>(names.items.map(n => alter(member, { name: n }))))
+  return alter(cluster, { cib: alter(cluster.cib, { resources }) })
+}
+
+export interface ServicesConfig {
+  /** The services that cannot be stopped. */
+  readonly stuck: SortedSet<string>
+}
+
+export interface ServicesState {
+  readonly active: SortedSet<string>
+  /** The names under which they were started. */
+  readonly started: SortedSet<string>
+  readonly stopped: SortedSet<string>
+  readonly wasHurried: boolean
+  readonly wasReleasedEarly: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type ServicesGiven = Given<ServicesConfig>
+type ServicesReading = Reading<ServicesConfig, ServicesState>
+type ServicesWork = Work<ServicesConfig, ServicesState>
+
+type Takes = Rec & { readonly kind: 'takes'; readonly job: Job }
+const takes = (job: Job): Takes => takes$({ kind: 'takes', job })
+
+/** The state before `start`. */
+function fresh(): ServicesState {
+  return {
+    active: emptySet<string>(),
+    started: emptySet<string>(),
+    stopped: emptySet<string>(),
+    wasHurried: false,
+    wasReleasedEarly: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: ServicesState): Open<ServicesState> {
+  return {
+    active: state.active,
+    started: state.started,
+    stopped: state.stopped,
+    wasHurried: state.wasHurried,
+    wasReleasedEarly: state.wasReleasedEarly,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<ServicesWork> {
+  return match<string, Reaction<ServicesWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Run', () => (x, { body }) => onRun(x, body as Run))
+    .with('takes', () => (x, { body }) => onTakes(x, body as Takes))
+    .with('TicketStopped', () => x => onTicketStopped(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/deletions.mu:54 */
+function onStart(x: ServicesWork): void {
+  const { state } = x
+  if (x.asked(0, size(state.started) !== 0)) {
+    x.emit(Inherited$({
+      kind: 'Inherited',
+      probes: mapOf<Job, boolean>(state.started.items.map(name2 => [alter(probe, { name: name2 }), false] as const)),
+      sameBoot: false,
+    }))
+  }
+}
+
+/** spec/cluster/models/deletions.mu:59 */
+function onRun(x: ServicesWork, { job }: Run): void {
+  const { state } = x
+  state.wasHurried = x.wrote(1, state.wasHurried || job.task === taskStop && job.timeout !== stopTimeout)
+  if (x.asked(2, job.task === taskMonitor)) {
+    report(x, job, has(state.active, serviceOf(job)) ? exitOk : exitNotRunning)
+  } else {
+    x.arm(takes(job), 1000)
+  }
+}
+
+/** spec/cluster/models/deletions.mu:67 */
+function onTakes(x: ServicesWork, { job }: Takes): void {
+  const { config, state } = x
+  const fails = job.task === taskStop && has(config.stuck, job.name)
+  if (x.asked(3, job.task === taskStart)) {
+    state.active = x.wrote(4, union(state.active, setOf<string>([serviceOf(job)])))
+    state.started = x.wrote(5, union(state.started, setOf<string>([job.name])))
+  } else if (x.asked(6, !fails)) {
+    state.active = x.wrote(7, without(state.active, setOf<string>([serviceOf(job)])))
+    state.started = x.wrote(8, without(state.started, setOf<string>([job.name])))
+    state.stopped = x.wrote(9, union(state.stopped, setOf<string>([job.name])))
+  }
+  report(x, job, fails ? exitError : exitOk)
+}
+
+/** spec/cluster/models/deletions.mu:79 */
+function onTicketStopped(x: ServicesWork): void {
+  const { state } = x
+  state.wasReleasedEarly = x.wrote(10, state.wasReleasedEarly || size(state.active) !== 0)
+}
+
+/** spec/cluster/models/deletions.mu:80 */
+function report(x: ServicesWork, job: Job, code: number): void {
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
+}
+
+/** spec/cluster/models/deletions.mu:52 */
+function serviceOf(job: Job): string {
+  return job.name === 'mount' ? 'files' : job.name
+}
+
+const settings: Settings<ServicesConfig> = {
+  fields: [
+    { name: 'stuck', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
+  ],
+  defaults: {
+    stuck: () => emptySet<string>(),
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 55, column: 8, text: 'started != {}' },
+  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
+  /* 2 */ { kind: 'if', file, line: 61, column: 8, text: 'job.task == taskMonitor' },
+  /* 3 */ { kind: 'if', file, line: 69, column: 8, text: 'job.task == taskStart' },
+  /* 4 */ { kind: 'assign', file, line: 70, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 71, column: 7, text: 'started := started + { job.name }', field: 'started' },
+  /* 6 */ { kind: 'if', file, line: 72, column: 15, text: 'not fails' },
+  /* 7 */ { kind: 'assign', file, line: 73, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 74, column: 7, text: 'started := started - { job.name }', field: 'started' },
+  /* 9 */ { kind: 'assign', file, line: 75, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
+  /* 10 */ { kind: 'assign', file, line: 79, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
+]
+
+const rules: Rules<ServicesConfig, ServicesState> = {
+  state: [
+    { name: 'active', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
+    { name: 'started', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
+    { name: 'stopped', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'wasHurried', shape: { kind: 'bool' }, durable: false },
+    { name: 'wasReleasedEarly', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<ServicesState, Open<ServicesState>>(before, write),
+}
+
+/**
+ * The agents of a web server and its file system, which has the name `files` or `mount`. Any other name is an address.
+ * (spec/cluster/models/deletions.mu:35)
+ */
+export const Services: Machine<ServicesConfig, ServicesState, {
+  hears: Run | TicketStopped,
+  emits: Ended | Inherited,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Services',
+  module: 'cluster/models/deletions',
+  hash: '9420802ccdf546bb2b060fb399e09dfd639c397e1913564a343d808204b1fbad',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [{ kind: 'record', name: 'takes', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
+  receives: [],
+  hears: [RunShape, TicketStoppedShape],
+  sends: [],
+  emits: [EndedShape, InheritedShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

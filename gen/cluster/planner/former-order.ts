@@ -1,0 +1,221 @@
+// Written by `npm run gen` from spec/cluster/planner/former-order.mu. Do not edit.
+
+import {
+  alter,
+  among,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  get,
+  given,
+  has,
+  intersect,
+  keepKeys,
+  keysOf,
+  meets,
+  only,
+  pairs,
+  put,
+  size,
+  union,
+  without,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { List, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import { closureOf, lowerings } from '../../cluster/planner/stop-order.ts'
+import { type Step, agentActionOf, probedResource, withPredecessors, withSuccessors } from '../../cluster/steps.ts'
+import { type Deletion, type Lowering, deletionsIn } from '../../policy/cib.ts'
+import { taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop } from '../../policy/ocf.ts'
+import type { Resource, Work_ } from '../../policy/state.ts'
+
+/**
+ * Stops deleted resources in the order of their former groups and constraints, and before their successors begin (see `cluster/deletions`).
+ *
+ * It adds no action, so a resource that only depended on a deleted one keeps running.
+ */
+
+const file = 'spec/cluster/planner/former-order.mu'
+const { itemAt, valueAt } = partialOps(file)
+
+const Lowering$ = maker<Lowering>('name', 'task')
+
+/** spec/cluster/planner/former-order.mu:11 */
+export function inFormerOrder(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  for (const deletion of deletionsIn(work.cib).items) {
+    const due = loweringsIn(steps2, work)
+    const deleted = only(keysOf(due), one => has(deletion.operations, one.name))
+    const created = without(
+      deletion.created,
+      setOf<string>(work.resources.items.filter(r => size(r.active) !== 0).map(r => r.name)),
+    )
+    const probes = setOf<number>(
+      pairs(steps2).filter(([id, s]) => has(created, probedResource(s) ?? '')).map(([id, s]) => id),
+    )
+    const stuck = unstopped(deletion, steps2, work)
+    steps2 = orderLowerings(steps2, deletion.awaits, due, deleted)
+    steps2 = orderSuccessors(
+      steps2,
+      idsOf(due, deleted),
+      probes,
+      activationsOf(steps2, union(created, deletion.deferred)),
+    )
+    if (size(stuck) !== 0) {
+      const blocked = lowerings(setOf<string>(stuck.items.map(r2 => r2.name)), taskStop)
+      const held = only(deleted, one2 => meets(closureOf(deletion.awaits, setOf<Lowering>([one2])), blocked))
+      steps2 = dropKeys(steps2, withSuccessors(steps2, idsOf(due, held)))
+    }
+    if (stuck.items.some(r3 => r3.managed || r3.blocked)) {
+      steps2 = dropKeys(dropKeys(steps2, probes), withSuccessors(steps2, activationsOf(steps2, created)))
+    }
+  }
+  return steps2
+}
+
+/**
+ * The steps of each stop and demotion. Those that a fencing implies are pseudo-actions.
+ * (spec/cluster/planner/former-order.mu:34)
+ */
+export function loweringsIn(steps: SortedMap<number, Step>, work: Work_): SortedMap<Lowering, SortedSet<number>> {
+  let all: SortedMap<Lowering, SortedSet<number>> = emptyMap<Lowering, SortedSet<number>>()
+  for (const [id, s] of pairs(steps)) {
+    const action = itemAt(work.actions, s.action, '37:18')
+    const r = action.resource
+    matched: {
+      if (r !== null) {
+        if (action.task === 'Stop' || action.task === 'Demote') {
+          const one = Lowering$({ name: itemAt(work.resources, r, '39:32').name, task: agentActionOf(action.task) })
+          all = put(all, one, union(get(all, one) ?? emptySet<number>(), setOf<number>([id])))
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+  return all
+}
+
+/** spec/cluster/planner/former-order.mu:46 */
+export function idsOf(due: SortedMap<Lowering, SortedSet<number>>, some: SortedSet<Lowering>): SortedSet<number> {
+  let ids: SortedSet<number> = emptySet<number>()
+  for (const more of keepKeys(due, some).values) {
+    ids = union(ids, more)
+  }
+  return ids
+}
+
+/** spec/cluster/planner/former-order.mu:52 */
+export function activationsOf(steps: SortedMap<number, Step>, names: SortedSet<string>): SortedSet<number> {
+  return setOf<number>(
+    pairs(steps).filter(
+      ([id, s]) => given(
+        s.deed,
+        it =>
+          it.kind === 'Runs'
+            ? has(names, it.job.name) &&
+                among<string>(it.job.task, taskStart, taskPromote, taskMigrateTo, taskReloadAgent)
+            : false,
+      )
+    ).map(([id, s]) => id),
+  )
+}
+
+/**
+ * Orders each pair of lowerings of which one is of a deleted resource. The present constraints prevail if they contradict that.
+ * (spec/cluster/planner/former-order.mu:64)
+ */
+export function orderLowerings(
+  steps: SortedMap<number, Step>,
+  awaits: SortedMap<Lowering, SortedSet<Lowering>>,
+  due: SortedMap<Lowering, SortedSet<number>>,
+  deleted: SortedSet<Lowering>,
+): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  const passing = dropKeys(awaits, deleted)
+  for (const [one, ids] of pairs(keepKeys(due, keysOf(awaits)))) {
+    const reached = without(closureOf(passing, valueAt(awaits, one, '68:38')), setOf<Lowering>([one]))
+    const earlier = idsOf(due, has(deleted, one) ? reached : intersect(reached, deleted))
+    for (const id of ids.items) {
+      steps2 = put(
+        steps2,
+        id,
+        alter(valueAt(steps2, id, '71:7'), {
+          after: union(valueAt(steps2, id, '71:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
+        }),
+      )
+    }
+  }
+  return steps2
+}
+
+/** Those of `some` that wait for step `id`. (spec/cluster/planner/former-order.mu:77) */
+export function withSuccessorsAmong(
+  steps: SortedMap<number, Step>,
+  id: number,
+  some: SortedSet<number>,
+): SortedSet<number> {
+  return has(withPredecessors(steps, some), id)
+    ? intersect(some, withSuccessors(steps, setOf<number>([id])))
+    : emptySet<number>()
+}
+
+/**
+ * Makes the successors wait for the `stops`. A renamed resource would be found by its probe, and then be stopped under its old name. The
+ * scheduler puts that probe before the stops of its dependents, so those orderings are removed.
+ * (spec/cluster/planner/former-order.mu:82)
+ */
+export function orderSuccessors(
+  steps: SortedMap<number, Step>,
+  stops: SortedSet<number>,
+  probes: SortedSet<number>,
+  activations: SortedSet<number>,
+): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  if (size(stops) === 0) {
+    return steps2
+  }
+  for (const id of withPredecessors(steps2, stops).items) {
+    steps2 = put(
+      steps2,
+      id,
+      alter(valueAt(steps2, id, '84:46'), { after: without(valueAt(steps2, id, '84:65').after, probes) }),
+    )
+  }
+  for (const id2 of without(union(probes, activations), withPredecessors(steps2, stops)).items) {
+    steps2 = put(
+      steps2,
+      id2,
+      alter(valueAt(steps2, id2, '86:5'), { after: union(valueAt(steps2, id2, '86:24').after, stops) }),
+    )
+  }
+  return steps2
+}
+
+/** The deleted resources that stay active in this transition. (spec/cluster/planner/former-order.mu:91) */
+export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, work: Work_): List<Resource> {
+  const stopping = setOf<number | null>(
+    steps.values.filter(s => itemAt(work.actions, s.action, '92:76').task === 'Stop').map(
+      s => itemAt(work.actions, s.action, '92:20').resource
+    ),
+  )
+  return new List<Resource>(
+    work.top.items.filter(
+      r => has(deletion.operations, itemAt(work.resources, r, '96:11').name) &&
+        size(itemAt(work.resources, r, '96:61').active) !== 0 &&
+        !has(stopping, r)
+    ).map(r => itemAt(work.resources, r, '94:5')),
+  )
+}
+
+/**
+ * Whether a deleted resource that depended on this ticket is still active.
+ * (spec/cluster/planner/former-order.mu:101)
+ */
+export function isHeldByDeleted(work: Work_, ticket: string): boolean {
+  return deletionsIn(work.cib).items.some(
+    one => has(one.tickets, ticket) &&
+      work.resources.items.some(r => has(one.operations, r.name) && size(r.active) !== 0)
+  )
+}

@@ -1,0 +1,42 @@
+/// Keeps the records of `cluster/deletions` until their resources have stopped, also across new rings and restarts.
+///
+/// Each member derives a record from its own two configurations, so a node that has missed the change has one when it returns. Members
+/// merge their records on a new ring. A ring before `deletionProtocol` plans without them.
+
+use policy/cib: Cib, Deletion
+use cluster/deletions: deletionsBetween, stillDeleted, unfinished, withDeletions
+use cluster/messages: Announce
+use cluster/versions: deletionProtocol
+
+part of Controller {
+  durable {
+    deletions: set<Deletion> = {}
+  }
+
+  routine recordDeletions(before: Cib, changed: set<text>) {
+    deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)
+    shareDeletions()
+  }
+
+  routine reportDeletions() {
+    when deletions != {} and ringProtocol >= deletionProtocol else "there is nothing to report"
+    emit Announce(msg: DeletionsKnown(ring, deletions: deletions))
+  }
+
+  /// Puts the records into the replica, where the planner and the status find them.
+  routine shareDeletions() {
+    deletions := stillDeleted(deletions, replica.cluster.cib)
+    replica.cluster.cib := withDeletions(
+      replica.cluster.cib,
+      if ringProtocol >= deletionProtocol then deletions else {}
+    )
+  }
+
+  routine forgetFinishedDeletions() {
+    when deletions != {} else "no deletion is in progress"
+    var unprobed: set<text> = {}
+    for _, report in reports { unprobed := unprobed + { job.name for job in report.unprobed } }
+    deletions := unfinished(deletions, replica.cluster.cib, unprobed)
+    shareDeletions()
+  }
+}

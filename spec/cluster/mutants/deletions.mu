@@ -1,0 +1,52 @@
+/// Faults in the stopping of deleted resources.
+
+use cluster/controller: Controller
+use cluster/models/deletions: DeletionBlocked, GroupDeleted, GroupDeletedOnPair, MemberRenamed, TicketedGroupDeleted
+
+/// Deleted resources are orphans, and stop in no order, as in Pacemaker.
+mutant DeletesInAnyOrder of Controller on GroupDeleted {
+  change `orderLowerings(steps, deletion.awaits, due, deleted)` to ``
+  caught by inOrder
+}
+
+/// The stop of a deleted resource gets the default timeout.
+mutant ForgetsStopTimeout of Controller on GroupDeleted {
+  change `formerOperations(cib, history.name)` to `[]`
+  caught by inTime
+}
+
+/// The former order ends with the daemon.
+mutant DeletionIsVolatile of Controller on GroupDeleted {
+  change `on start { emit FirstCib(cluster: config.initial) }` to `on start { deletions := {}  emit FirstCib(cluster: config.initial) }`
+  caught by inTime
+}
+
+/// A node that returns plans with a record that the others have dropped.
+mutant KeepsDeletionsToItself of Controller on GroupDeletedOnPair {
+  change `emit Announce(msg: DeletionsKnown(ring, deletions: deletions))` to ``
+  caught by samePlans
+}
+
+/// A renamed resource is found by its probe, and then stopped under its old name.
+mutant ProbesBeforeDeletion of Controller on MemberRenamed {
+  change `orderSuccessors(steps, idsOf(due, deleted), probes, activationsOf(steps, created + deletion.deferred))` to ``
+  caught by carriedOut
+}
+
+/// A file system is unmounted below a service whose stop has failed.
+mutant StopsBelowFailedStop of Controller on DeletionBlocked {
+  change `steps := steps - withSuccessors(steps, idsOf(due, held))` to ``
+  caught by inOrder
+}
+
+/// A renamed resource starts although its former self has not stopped.
+mutant StartsBesideFormerSelf of Controller on DeletionBlocked {
+  change `r.managed or r.blocked` to `false`
+  caught by carriedOut
+}
+
+/// A ticket is handed over although a deleted resource that needed it is active.
+mutant ReleasesTicketOfDeleted of Controller on TicketedGroupDeleted {
+  change `not isHeldByDeleted(work, ticket)` to `true`
+  caught by carriedOut
+}

@@ -1,0 +1,51 @@
+// The client's part in the deletion of active resources. The cluster stops them by itself (see `spec/cluster/deletions.mu`).
+
+import { deletionProtocol } from '../../../../gen/cluster/versions.ts'
+import { Refusal } from '../../../runtime/control/control.ts'
+import { pendingText } from '../../../runtime/resources/operator/wait.ts'
+import type { ResourceStatus, ResourcesStatus } from '../../../runtime/resources/status.ts'
+import type { Ask } from '../../shared/live.ts'
+
+export interface Stops {
+  /** The resources that have to stop. Fence devices are not among them, since they end with their configuration. */
+  readonly active: readonly string[]
+  /** False while a member runs a release that stops deleted resources in no order. */
+  readonly areOrdered: boolean
+}
+
+export const noStops: Stops = { active: [], areOrdered: true }
+
+function activeAmong({ resources }: ResourcesStatus, ids: readonly string[]): ResourceStatus[] {
+  return resources.filter(
+    one => ids.includes(one.name) && one.on.length + one.doing.length > 0 && !one.agent.startsWith('stonith:'),
+  )
+}
+
+/** Refuses to delete a resource that the cluster cannot stop. */
+export async function stopsFor(node: Ask, deleted: readonly string[]): Promise<Stops> {
+  if (deleted.length === 0) return noStops
+  const status = await node<ResourcesStatus>({ do: 'resources' })
+  const active = activeAmong(status, deleted)
+  const held = active.find(one => one.unmanaged || one.blocked)
+  if (!held) return { active: active.map(one => one.name), areOrdered: (status.protocol ?? 0) >= deletionProtocol }
+  const why = held.blocked ? 'blocked after a failure' : 'unmanaged or in maintenance'
+  throw new Refusal(`${held.name} is ${why}, so it cannot be stopped. To delete it all the same, use --no-stop`)
+}
+
+const pollMs = 500
+
+/** Waits for these resources alone, since the rest of the cluster may be busy for much longer. Returns why one has not stopped. */
+export async function whyNotStopped(node: Ask, ids: readonly string[], timeout: number): Promise<string | undefined> {
+  for (const deadline = performance.now() + timeout; ; ) {
+    const isIdle = await node({ do: 'resources-wait', timeout: pollMs }).then(
+      () => true,
+      (error: unknown) => (error instanceof Refusal ? false : Promise.reject(error)),
+    )
+    const status = await node<ResourcesStatus>({ do: 'resources' })
+    const left = activeAmong(status, ids)
+    const named = left.find(one => one.blocked) ?? left[0]
+    if (!named) return undefined
+    if (isIdle) return [`${named.name} has not stopped`, ...named.failures].join(': ')
+    if (performance.now() >= deadline) return `timed out after ${timeout / 1000} s: ${pendingText(status)}`
+  }
+}
