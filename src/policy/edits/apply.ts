@@ -52,7 +52,7 @@ export function applied(root: Element, text: readonly CibObject[], origin: Origi
     if (left) objects.splice(previous ? objects.indexOf(previous) + 1 : 0, 0, left)
     previous = left ?? defined.get(key) ?? previous
   }
-  const held = keepingHolds(root, keepingClusterHolds(root, withObjects(root, objects), context), {
+  const held = keepingHolds(root, keepingClusterHolds(root, fitted(withObjects(root, objects), root), context), {
     origin,
     stated: (id, name) => plainValue(named.get(id)?.element, name),
     note: note => void context.notes.push(note),

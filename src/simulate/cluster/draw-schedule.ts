@@ -7,6 +7,7 @@ import { drawLifeCycle } from './draw-life-cycle.ts'
 import { drawMemberChanges } from './draw-member-changes.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
 import { drawStorageFaults } from './draw-storage.ts'
+import { drawTexts, overwritesText } from './draw-texts.ts'
 import { drawTrouble } from './draw-trouble.ts'
 import { drawPlanErrors } from './plan-errors.ts'
 import { type Fault, isDaemonFault, type Kind, kinds, type Trigger } from './schedule.ts'
@@ -60,6 +61,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   faults.push(...drawTrouble(r.fork(50), setup, duration))
   faults.push(...drawMemberChanges(r.fork(102), setup, duration))
   faults.push(...drawPlanErrors(r.fork(60), setup, faults), ...drawClockSteps(r.fork(61), setup, faults))
+  faults.push(...drawTexts(r.fork(104), setup, duration))
   return admissible(setup, faults)
 }
 
@@ -87,7 +89,7 @@ function drawRingFaults(r: Random, site: SiteSetup, duration: number): Fault[] {
 /** Sorts faults by time, and drops those that the checks cannot follow. */
 export function admissible(setup: Setup, faults: readonly Fault[]): Fault[] {
   return faults
-    .filter(one => one.at >= 0 && !editsReplicated(setup, one) && !losesBan(setup, one))
+    .filter(one => one.at >= 0 && !editsReplicated(setup, one) && !losesBan(setup, one) && !overwritesText(setup, one))
     .sort((a, b) => a.at - b.at)
 }
 

@@ -26,6 +26,7 @@ export interface Prediction {
 /** The requests that have a dry run. `primitives` lists those that a cleanup covers. */
 export type CheckedRequest =
   | { readonly do: 'resources-configure'; readonly cib: string }
+  | { readonly do: 'cib-patch'; readonly patch: string; readonly epoch?: number | undefined }
   | { readonly do: 'resources-standby'; readonly node: string; readonly on: boolean }
   | {
       readonly do: 'resources-cleanup'
@@ -53,8 +54,15 @@ export interface DryRuns {
 
 /** A cluster is quiet only if no agent, except recurring monitors, has ended for this time. */
 const quietTime = 1000
+const queries: readonly string[] = ['cib', 'resources']
 
-export function watchDryRuns(world: World, contact: Contact, predict: Predict | undefined): DryRuns {
+/** `onPatch` receives the prediction for each applied text. */
+export function watchDryRuns(
+  world: World,
+  contact: Contact,
+  predict: Predict | undefined,
+  onPatch: (prediction: Prediction) => void,
+): DryRuns {
   const site = world.sites[0] as Site
   const all = (): Machine[] => [...site.machines, ...site.remotes]
   const tell = (signal: object): void => report(world, site.machines[0] as Machine, signal)
@@ -93,11 +101,13 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
     if (!prediction || events !== before || prediction.warnings?.some(isUncertain)) return
     const lines = prediction.changes.map(one => `${one.what} ${one.resource} on ${one.nodes.join(' ')}`)
     world.log('operator', `the dry run predicts: ${lines.join('; ') || 'nothing'}`)
+    if (body.do === 'cib-patch') onPatch(prediction)
     tell({ kind: 'Predicted', actions: setOf(actionsOf(prediction, all())) })
     comparing = true
   }
 
   async function send(machine: Machine, body: object): Promise<Json> {
+    if (queries.includes((body as Request).do)) return request(world, machine, 'node', body)
     const cib = clusterAt(machine)?.cib
     // A ticket may change, or a failure expire, while the cluster reacts.
     const isSteady = !world.setup.booth && !(cib && failuresMayExpire(cib))
@@ -151,7 +161,8 @@ function runsOrphan(machine: Machine): boolean {
 /** A cleanup covers the whole group or clone. The variants of `crm_resource`, which set `refresh`, have no dry run. */
 function checkedRequest({ primitives, devices }: Site, body: object): CheckedRequest | undefined {
   const request = body as Request
-  if (request.do === 'resources-configure' || request.do === 'resources-standby') return request
+  if (request.do === 'resources-configure' || request.do === 'resources-standby' || request.do === 'cib-patch')
+    return request
   if (request.do !== 'resources-cleanup' || request.refresh !== undefined) return undefined
   const top = primitives.get(request.resource ?? '')?.top
   const covered = [...primitives].flatMap(([name, one]) => (one.top === (top ?? one.top) ? [name] : []))

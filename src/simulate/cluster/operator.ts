@@ -3,10 +3,12 @@ import { editedCib, type Version } from './cib.ts'
 import { isDoubted } from './conditions.ts'
 import { ticketAt } from './daemon-state.ts'
 import type { DryRuns } from './dry-runs.ts'
-import { createMarks } from './marks.ts'
+import { createMarks, type Submit } from './marks.ts'
 import { holdersOf } from './oracle.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
+import type { TextChecks } from './text-checks.ts'
+import { createTexts } from './texts.ts'
 import { isRunning, type Machine, memberOf, type Site, setInstance, violate, type World } from './world.ts'
 
 /** The simulated administrator, who sends commands to control sockets and records the answers. */
@@ -36,7 +38,7 @@ interface Replacement extends Version {
   acknowledged?: number
 }
 
-export function createOperator(world: World, dryRuns: DryRuns): Operator {
+export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextChecks): Operator {
   const { clock } = world
   const replacements = world.sites.map(
     (site): Replacement => ({ site, serial: 0, maintenance: false, sent: -1, acknowledged: -1 }),
@@ -47,7 +49,9 @@ export function createOperator(world: World, dryRuns: DryRuns): Operator {
   let manualOwner: Machine | undefined
   let [revokedAt, grantedAt, grantSentAt, pending] = [-1, -1, -1, 0]
 
-  const marks = createMarks(world, (machine, label, body) => attempt(machine, 'node', label, body))
+  const toNode: Submit = (machine, label, body) => attempt(machine, 'node', label, body)
+  const marks = createMarks(world, toNode)
+  const texts = createTexts(world, toNode, textChecks)
 
   async function submit(machine: Machine, unit: Unit, label: string, body: object): Promise<Json | undefined> {
     const answer = await attempt(machine, unit, label, body)
@@ -154,6 +158,11 @@ export function createOperator(world: World, dryRuns: DryRuns): Operator {
         return void marks.setAttribute(fault, machine)
       case 'conditional-edit':
         return void marks.editConditionally(machine)
+      case 'apply':
+      case 'apply-and-die':
+      case 'hold':
+        pending++
+        return void texts(fault, machine).finally(() => pending--)
       case 'confirm-fenced':
         return void confirmFenced(machine)
       case 'confirm-stopped':

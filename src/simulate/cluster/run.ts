@@ -21,6 +21,7 @@ import { runSatelliteClients } from './satellite-clients.ts'
 import { runSbd, watchAnnouncements } from './sbd.ts'
 import type { Fault } from './schedule.ts'
 import { membershipTime, type Setup } from './setup.ts'
+import { watchTexts } from './text-checks.ts'
 import { createWorld, type Violation, violate, type World } from './world.ts'
 import { watchClocks } from './wrong-clocks.ts'
 
@@ -72,9 +73,10 @@ export async function runSchedule(
   const oracle = createOracle(world, spec, assumptions.excuses)
   const checkNotifications = watchNotifications(world)
   const contact = watchContact(world)
-  const dryRuns = watchDryRuns(world, contact, predict)
+  const textChecks = watchTexts(world, () => world.sites.every(oracle.quorumsIntersect))
+  const dryRuns = watchDryRuns(world, contact, predict, textChecks.predicted)
   const lifeCycle = runLifeCycle(world, contact)
-  const operator = createOperator(world, dryRuns)
+  const operator = createOperator(world, dryRuns, textChecks)
   for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchClocks]) watch(world)
   const convergence = watchConvergence(world, oracle, operator)
   const clients = runSatelliteClients(world, spec)

@@ -46,7 +46,10 @@ export const troubleKinds = ['agent-missing', 'confirm-stopped'] as const
 export const memberKinds = ['edit-members', 'late-packets'] as const
 /** This kind is drawn separately, around another fault. */
 export const planKinds = ['plan-throws'] as const
+/** These kinds are drawn separately, for setups with `texts`. Their `amount` is the seed of the command's choices. */
+export const textKinds = ['apply', 'apply-and-die', 'hold'] as const
 export type Kind = (
+  | typeof textKinds
   | typeof planKinds
   | typeof memberKinds
   | typeof troubleKinds
@@ -105,14 +108,15 @@ export const isAgentFault = ({ kind }: Fault): boolean => among([...agentKinds, 
 export const isFencingFault = ({ kind }: Fault): boolean => among(fencingKinds, kind)
 /** Whether the cluster must do what a dry run said, although this is in effect. */
 export const isHarmless = ({ kind }: Fault): boolean =>
-  among([...commands, 'old-export', 'agent-slow', 'fencing-slow', 'link-down', 'reload'], kind)
+  among([...commands, ...textKinds, 'old-export', 'agent-slow', 'fencing-slow', 'link-down', 'reload'], kind)
 
 const aims = { emitter: 'that node', peer: 'another node', holder: 'its node' }
 
 /** `agent-slow stop web on a1 a2 for 12.5s` */
 export function faultText({ kind, on, ms, unit, subject, action, amount, when, aim }: Fault): string {
-  const size =
-    kind === 'bid' || kind === 'link-down' ? String(amount) : amount && `${amount}${kind === 'packet-loss' ? '%' : 's'}`
+  const size = among(['bid', 'link-down', ...textKinds], kind)
+    ? String(amount)
+    : amount && `${amount}${kind === 'packet-loss' ? '%' : 's'}`
   const nodes = aim ? `${aims[aim]} (or else ${on.join(' ')})` : on.join(' ')
   const target =
     kind === 'one-way-cut' ? `from ${on.join(' to ')}` : `${kind === 'partition' ? 'around' : 'on'} ${nodes}`

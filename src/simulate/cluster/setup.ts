@@ -34,6 +34,8 @@ export interface Setup {
   readonly olderProtocol?: number
   /** A primitive with drawn `on-fail` policies, of which several operations fail. It may need the operator to recover. */
   readonly troubled?: string
+  /** Two operators keep further resources in a text, and apply random edits of it. */
+  readonly texts?: boolean
   /** Arbitrary starts and promotions are proposed beside the scheduler's, and only the gate's guarantees are checked. */
   readonly proposals?: boolean
   /** One line for reports. */

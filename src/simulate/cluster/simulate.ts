@@ -10,14 +10,14 @@
  *
  * Read the files in this order:
  * 1. The data of a run: `setup`, `schedule`, `world`, `cib`.
- * 2. The main loop: this file, `run`, `inject`, `operator`, `life-cycle`, `foreign-state`, `proposals`, `plan-errors`.
+ * 2. The main loop: this file, `run`, `inject`, `operator`, `texts`, `life-cycle`, `foreign-state`, `proposals`, `plan-errors`.
  * 3. The daemons: `spec`, `daemons`, `ring-options`, `satellites`, `replication`.
  * 4. Their environment: `system`, `disk`, `delays`, `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`.
  * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `rules`, `beliefs`, `marks`, `satellite-clients`, `wrong-clocks`.
- * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`.
+ * 6. Checks that nothing healthy is disturbed: `conditions`, `contact`, `dry-runs`, `text-checks`.
  * 7. Recovery checks: `recovery`, `runnable`, `convergence`.
  * 8. Random clusters and faults: `draw-setup`, `draw-conf`, `draw-fencing`, `draw-schedule`, `draw-episodes`, `draw-site-faults`,
- *    `draw-storage`, `draw-delays`, `draw-life-cycle`.
+ *    `draw-storage`, `draw-delays`, `draw-life-cycle`, `draw-texts`, `layouts`.
  * 9. The search that coverage steers: `coverage`, `variants`, `steering`.
  */
 
@@ -27,6 +27,7 @@ import { factsOf } from './cib.ts'
 import type { Spec } from './daemons.ts'
 import { drawSchedule } from './draw-schedule.ts'
 import { drawSetup } from './draw-setup.ts'
+import { withTexts } from './draw-texts.ts'
 import { withTrouble } from './draw-trouble.ts'
 import type { Predict } from './dry-runs.ts'
 import { type Run, runSchedule } from './run.ts'
@@ -92,7 +93,8 @@ export function drawTrial(
   variant: readonly number[] = [],
 ): Scheduled {
   const r = random(seed)
-  const { spec, setup: plain = withTrouble(r.fork(3), drawSetup(r.fork(1))), duration = 60_000, proposals } = campaign
+  const { spec, duration = 60_000, proposals } = campaign
+  const plain = campaign.setup ?? withTexts(r.fork(4), withTrouble(r.fork(3), drawSetup(r.fork(1))))
   // Older protocols have no gate, or one that forgets roles.
   const setup = proposals ? { ...plain, proposals, upgrades: new Map() } : plain
   const predict = proposals ? undefined : campaign.predict

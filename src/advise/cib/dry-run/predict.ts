@@ -29,6 +29,8 @@ async function proposalOf(request: CheckedRequest, live: Element, cibOf: CibQuer
       const cib = printVerbatim(keepingStandby(live, readVerbatim(request.cib, 'CIB').root as Element))
       return cibOf({ do: 'cib-replace', cib, dryRun: true })
     }
+    case 'cib-patch':
+      return cibOf({ ...request, dryRun: true })
     case 'resources-standby': {
       const action = request.on ? 'standby' : 'online'
       return cibOf({ do: 'resources-edit', action, node: request.node, dryRun: true })

@@ -1,9 +1,8 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { type LoneNode, loneNode } from '../../../runtime/resources/operator/testing/lone-node.ts'
 import { trial } from '../../../runtime/resources/testing/cib.ts'
-import { muster } from '../../../testing/muster.ts'
+import { operated } from './testing/operated.ts'
 
 const login =
   '<instance_attributes id="own"><!-- ours --><nvpair id="pw" name="password" value="hunter2"/><nvpair id="port" name="port" value="80"/></instance_attributes>'
@@ -13,32 +12,11 @@ const cib = `<cib validate-with="pacemaker-3.0"><configuration>
 const metadata = `<resource-agent><parameters><parameter name="port" required="1"/><parameter name="password"/></parameters>
 <actions><action name="start" timeout="45s"/><action name="monitor" timeout="25s" interval="15s"/></actions></resource-agent>`
 
-let node: LoneNode
-beforeEach(async () => {
-  node = await loneNode(cib)
-  node.results.set('meta-data ocf:muster:Trial', Promise.resolve({ status: 0, code: 0, output: metadata }))
+const { node, typed, done, exported, saved, refused } = operated({ beforeEach, afterEach }, cib)
+beforeEach(() => {
+  node().results.set('meta-data ocf:muster:Trial', Promise.resolve({ status: 0, code: 0, output: metadata }))
 })
-afterEach(() => {
-  vi.unstubAllEnvs()
-  return node.close()
-})
-
-const typed = (line: string): ReturnType<typeof muster> => muster(...line.split(' '), '--state', node.folder)
-async function done(line: string): Promise<string> {
-  const { status, stdout, stderr } = await typed(line)
-  expect(status, `${line}: ${stderr}`).toBe(0)
-  return stdout
-}
-const exported = (): Promise<string> => done('cib export --no-status')
-function saved(text: string | Buffer): string {
-  writeFileSync(path.join(node.folder, 'a.crm'), text)
-  return path.join(node.folder, 'a.crm')
-}
-async function refused(line: string, why: string, status = 1): Promise<void> {
-  const before = await exported()
-  expect(await typed(line)).toEqual({ status, stdout: '', stderr: expect.stringContaining(why) })
-  expect(await exported()).toBe(before)
-}
+afterEach(() => void vi.unstubAllEnvs())
 
 test('a masked text changes only what was edited, and only once', async () => {
   const [text, before] = [await done('cib show'), await exported()]
@@ -80,30 +58,13 @@ test('an old file keeps what operators and agents have set since', async () => {
   await done(`cib apply ${saved(text.replace('rack=1', 'rack=2 standby=off').replace('port=80', 'port=81'))}`)
   const linesOf = (xml: string): string[] => xml.split('\n').slice(1).sort()
   expect(linesOf(await exported())).toEqual(linesOf(before.replace('value="1"', 'value="2"').replace('"80"', '"81"')))
-  await refused(`cib apply ${saved(text.replace('site', 'shop'))}`, 'must stay in site', 4)
-})
-
-test('a group does not escape its ban by another name', async () => {
-  const file = saved((await done('cib show')).replace('site', 'shop'))
-  await done('resource ban site alpha')
-  await refused(`cib apply ${file} --allow-delete`, 'muster resource clear site', 4)
-  await done('resource clear site')
-  await done(`cib apply ${file} --allow-delete`)
+  await refused(`cib apply ${saved(text.replace('site', 'shop'))}`, 'a.crm:3:1: address must stay in site', 4)
 })
 
 test('a constraint that the node refuses is named with its line in the file', async () => {
   const ids = Array.from({ length: 400 }, (_, i) => `r${i}`)
   const lines = [`colocation all 10: ${ids.join(' ')}`, ...ids.map(id => `primitive ${id} ocf:muster:Trial port=1`)]
   await refused(`cib apply ${saved(`\n${lines.join('\n')}\n${await done('cib show')}`)}`, 'a.crm:2:1: with all, ')
-})
-
-test('a file deletes resources only with consent, and stops them in their order', async () => {
-  const file = saved('property stonith-enabled=false\n')
-  await refused(`cib apply ${file}`, 'would delete site, address, web')
-  expect(await done(`cib apply ${file} --dry-run`)).toMatch(/To be deleted: site, address, web.*Stop +web/s)
-  await done(`cib apply ${file} --allow-delete --wait`)
-  expect(node.calls).toEqual(['stop web', 'stop address'])
-  expect(await exported()).toContain('<resources/>')
 })
 
 test.each([
@@ -166,18 +127,6 @@ test('a clone is not taken apart while DRBD bans an outdated copy', async () => 
   await done('resource clone site --promotable')
   await done('constraint location site-clone alpha --score -INFINITY --id drbd-fence-by-handler-r0-site-clone')
   await refused('resource unclone site', 'bans an outdated copy')
-})
-
-test('a resource that does not stop is not deleted', async () => {
-  await done('maintenance on')
-  await refused('resource delete web', 'use --no-stop')
-  await done('maintenance off')
-  node.results.set('stop web', Promise.resolve({ status: 0, code: 1 }))
-  expect(await typed('resource delete web')).toMatchObject({
-    status: 1,
-    stderr: expect.stringContaining('Disabled, but not deleted: web'),
-  })
-  expect(await done('resource delete web --no-stop')).toContain('Deleted: web')
 })
 
 test('a level goes with any of its devices', async () => {

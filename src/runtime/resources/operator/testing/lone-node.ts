@@ -23,6 +23,9 @@ export interface LoneNode {
   readonly resources: Resources
   /** Starts and stops, as `start web`. */
   readonly calls: string[]
+  /** The latest call of each, and the resources that are active. */
+  readonly operations: Map<string, Operation>
+  readonly active: Set<string>
   /** Results that replace success, keyed as in `calls`. */
   readonly results: Map<string, Promise<ActionResult>>
   readonly setQuorum: (quorate: boolean) => void
@@ -41,11 +44,14 @@ const machines = [
 ]
 const members = [{ id: 1, name: 'alpha' }]
 
-export async function loneNode(cib: string): Promise<LoneNode> {
+/** `protocol` is that of an earlier release. */
+export async function loneNode(cib: string, protocol?: number): Promise<LoneNode> {
   const whole = await controllerStack(false)
   const stack = { name: 'Lone', machines: whole.machines.filter(one => machines.includes(one.name)) }
   const initial = clusterOf(cib, 'cib.xml', members).cluster as never
-  const { node } = configureNode(stack, 1, { Controller: { initial } }) as { node: Node }
+  const { node } = configureNode(stack, 1, { Controller: { initial }, Replicator: protocol ? { protocol } : {} }) as {
+    node: Node
+  }
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-lone-'))
   const paths = { find: findIn, ocfRoots: [folder], fenceFolders: [folder], initFolder: folder, path: '' }
   let { state } = nodeStep(node, initialState(node), { kind: 'start' })
@@ -64,7 +70,10 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     }
   }
 
-  async function run({ task, resource }: Operation): Promise<ActionResult> {
+  const operations = new Map<string, Operation>()
+  async function run(operation: Operation): Promise<ActionResult> {
+    const { task, resource } = operation
+    operations.set(`${task} ${resource}`, operation)
     if (task === 'meta-data') return results.get(`${task} ${resource}`) ?? { status: 0, code: 0 }
     if (task === 'monitor') return { status: 0, code: active.has(resource) ? 0 : 7 }
     calls.push(`${task} ${resource}`)
@@ -106,6 +115,8 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     folder,
     resources,
     calls,
+    operations,
+    active,
     results,
     setQuorum,
     close: async () => {

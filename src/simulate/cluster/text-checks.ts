@@ -1,0 +1,134 @@
+// Checks what becomes of the changes in `texts`. It follows services by their numbers, and uses none of the client's functions.
+
+import type { Execute } from '../../../gen/cluster/messages.ts'
+import type { Element } from '../../formats/cib/xml.ts'
+import { replicatorAt } from './daemon-state.ts'
+import type { Prediction } from './dry-runs.ts'
+import { isIsolated } from './fabric.ts'
+import { dependentsOf, type Layout, layoutOf, serviceOf } from './layouts.ts'
+import { type Machine, type Site, violate, type World } from './world.ts'
+
+type Acknowledge = (epoch: number) => void
+type Service = number | undefined
+
+export interface TextChecks {
+  /** An operator is about to replace one layout by another. */
+  readonly sent: (old: Layout, now: Layout, concerned: ReadonlySet<Service>) => Acknowledge
+  /** An operator is about to hold these primitives, everywhere or on one node. */
+  readonly holding: (members: readonly string[], node: string | undefined) => Acknowledge
+  /** An operator ends holds, until the result is called. */
+  readonly releasing: () => () => void
+  readonly seen: (root: Element) => void
+  /** The dry run of the latest change. */
+  readonly predicted: (prediction: Prediction) => void
+}
+
+/** `isReliable`: no acknowledged change may be lost, as it may with a state folder, or when two partitions have quorum. */
+export function watchTexts(world: World, isReliable: () => boolean): TextChecks {
+  const site = world.sites[0] as Site
+  const machines = (): Machine[] => [...site.machines, ...site.remotes]
+  const servicesIn = ({ bundles }: Layout): Service[] => bundles.flatMap(one => one.members.map(serviceOf))
+  let holds: { readonly service: Service; readonly node: string | undefined; readonly epoch: number }[] = []
+  /** The epochs at which services were created and deleted. One leaves `created` when its deletion is sent. */
+  const [created, deleted] = [new Map<Service, number>(), new Map<Service, number>()]
+  const doomed = new Set<Service>()
+  /** For each primitive that a change may have deleted, those that it deletes too and that have to stop first. */
+  const awaited = new Map<string, readonly string[]>()
+  let [releases, openReleases] = [0, 0]
+  let concernedNow: ReadonlySet<Service> = new Set()
+  const check = (isMet: boolean, property: string, text: string): void => {
+    if (!isMet && isReliable()) violate(world, property, text)
+  }
+
+  function sent(old: Layout, now: Layout, concerned: ReadonlySet<Service>): Acknowledge {
+    const [before, after] = [servicesIn(old), servicesIn(now)]
+    const gone = before.filter(one => !after.includes(one))
+    for (const one of gone) doomed.add(one)
+    concernedNow = concerned
+    const known = new Map(site.primitives)
+    for (const { members, clone, promotable = false } of now.bundles)
+      for (const id of members) {
+        const cloneMax = clone ? machines().length : 1
+        const flags = { monitored: false, promotable, notifies: false, migrates: false }
+        known.set(id, { agent: 'Service', top: id, cloneMax, promotedMax: 1, ...flags })
+      }
+    Object.assign(site, { primitives: known })
+    const staying = new Set(now.bundles.flatMap(one => one.members))
+    return epoch => {
+      for (const one of after) if (!before.includes(one)) created.set(one, epoch)
+      for (const one of gone) deleted.set(one, epoch)
+      for (const bundle of old.bundles)
+        for (const [at, id] of bundle.members.entries()) {
+          const later = [...bundle.members.slice(at + 1), ...dependentsOf(old, bundle)]
+          if (!staying.has(id))
+            awaited.set(
+              id,
+              later.filter(one => !staying.has(one)),
+            )
+        }
+    }
+  }
+
+  function seen(root: Element): void {
+    const [epoch, present] = [Number(root.attributes.epoch), servicesIn(layoutOf(root))]
+    for (const [one, since] of created)
+      check(
+        since > epoch || doomed.has(one) || present.includes(one),
+        'editKept',
+        `epoch ${epoch} lacks service ${one}`,
+      )
+    for (const [one, since] of deleted)
+      check(since > epoch || !present.includes(one), 'editKept', `epoch ${epoch} has service ${one} again`)
+  }
+
+  function executes(machine: Machine, { job: { name, task } }: Execute): void {
+    const service = serviceOf(name)
+    if (service === undefined) return
+    const epoch = replicatorAt(machine)?.loaded.at(0)?.lineage.at(0)?.epoch ?? -1
+    const isHeld = holds.some(
+      one => one.service === service && one.epoch <= epoch && (one.node ?? machine.name) === machine.name,
+    )
+    if (task === 'start' || task === 'promote')
+      check(!isHeld, 'staysHeld', `${machine.name} begins the ${task} of ${name}, which an operator has held`)
+    const early =
+      task === 'stop' && machine.resources.has(name) && awaited.get(name)?.find(id => machine.resources.has(id))
+    check(!early, 'stopsInOrder', `${machine.name} stops the deleted ${name} before ${early}`)
+  }
+
+  world.observers.push({
+    handlerFor: ({ machine }, kind) =>
+      kind === 'Execute' ? signal => executes(machine, signal as Execute) : undefined,
+    role: (machine, resource, promoted, active) => {
+      if (!active || promoted || serviceOf(resource) === undefined) return
+      for (const other of machines().filter(one => !isIsolated(one)))
+        for (const id of other.resources.keys()) {
+          const isTwin = id !== resource && serviceOf(id) === serviceOf(resource)
+          check(!isTwin, 'onceByAnyName', `${machine.name} starts ${resource} while ${other.name} has ${id}`)
+        }
+    },
+  })
+
+  return {
+    sent,
+    seen,
+    holding: (members, node) => {
+      const since = openReleases > 0 ? -1 : releases
+      return epoch => {
+        if (since === releases) holds.push(...members.map(id => ({ service: serviceOf(id), node, epoch })))
+      }
+    },
+    releasing: () => {
+      holds = []
+      releases++
+      openReleases++
+      return () => void openReleases--
+    },
+    predicted: ({ changes }) => {
+      for (const { what, resource } of changes) {
+        const service = serviceOf(resource)
+        const isSpared = service === undefined || concernedNow.has(service) || what === 'Start' || what === 'Promote'
+        check(isSpared, 'othersUndisturbed', `${what} ${resource}, which the change does not concern`)
+      }
+    },
+  }
+}
