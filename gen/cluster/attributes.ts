@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f3e51936d6ad93f4faeb153098cd44d0e6309328b7511b497deed2bdc5be26ae',
+  hash: 'abc0f61a6429b97b3de1ad92bfc97237474126bf57cff21869d813c0b1ba10d3',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

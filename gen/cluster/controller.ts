@@ -5054,7 +5054,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'b6b6c239d2cd9bcb9e84ab1eed69c4a00fa48f0c562071cc19ad7fbb80a24149',
+  hash: '7a93937e7da30d18e6aa88b8783524d4e84b115b66f479c48c6dd1fb658a225f',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

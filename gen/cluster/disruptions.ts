@@ -847,7 +847,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '43867092a31efcbea1823458bec8c2638f020b37602670755ac2e7e0dead3c72',
+  hash: '1d27b0c9780290147f12d2fc9fc12e4a419160c7b43a10b1ab0876948c3f83f4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'a6966e2b5e49d2b3a567d3fcd1eff4f1c52432588e27eb827e8803f6e1a54449',
+  hash: 'ab3f48c644e7b39151ecb5f462049492052d3de31fbd942c1dcb6bf3bd737c1e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -477,7 +477,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'f4bda2be7f33c214338bcca40ae163bed494547912c58849fe18a84ab5b52da7',
+  hash: '5ad604e97b9ccb71ac52d552c43b48d6121e691df7e01949893b4f0bdf935ef4',
   config: settings.fields,
   phases: [],
   state: rules.state,

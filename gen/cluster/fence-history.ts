@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'a416926ab135291c034723d4edbd1a47816d9745fe367fa5a5817b7b16778cb8',
+  hash: '7a714346f7c08ad222680fe87bd51834ff717cc84a5109c10e6970c8f9932a76',
   config: settings.fields,
   phases: [],
   state: rules.state,

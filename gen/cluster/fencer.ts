@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '1551149f1261fdd89bfa29de18f536e87a6b67f89b9ebe72f0e9c6534dc860aa',
+  hash: 'ebb2a9e798487cd210097a90027aaa76dc7b19afed37ffd797dc37c4f264cd58',
   config: settings.fields,
   phases: [],
   state: rules.state,

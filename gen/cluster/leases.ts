@@ -428,7 +428,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'f6ca883bb327ceb4b0b999fed123419762ace6657ce144e996c7b7e64bad6822',
+  hash: '3b79694ef6420dd27a50ffc50cade3160d9605051ffcec32e9a8c9ddecb6a3a9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -71,6 +71,7 @@ import {
   endsClearedFailure,
   fencesAwayFailure,
   probedResource,
+  promotingAfterDemotions,
   promotingAfterProbes,
   stopsSurplusInstance,
   taskOf,
@@ -87,7 +88,13 @@ import {
   withoutStartupFencing,
   withoutWaitingStarts,
 } from '../cluster/ticket-loss.ts'
-import { deadManProtocol, gateProtocol, protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
+import {
+  deadManProtocol,
+  gateProtocol,
+  protocolVersion,
+  rolesProtocol,
+  unfencingProtocol,
+} from '../cluster/versions.ts'
 import type { Cib } from '../policy/cib.ts'
 import { taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart } from '../policy/ocf.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
@@ -466,6 +473,9 @@ export function possibleSteps(
   work: Work_,
 ): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
+  if (input2.protocol >= rolesProtocol) {
+    steps2 = promotingAfterDemotions(steps2)
+  }
   steps2 = withoutWaitingStarts(steps2, work)
   if (input2.startingUp) {
     steps2 = withoutStartupFencing(fencingMembersFirst(steps2, cib), cib)
@@ -482,7 +492,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:250) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:252) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -505,13 +515,13 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:266 */
+/** spec/cluster/planner.mu:268 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:269 */
+/** spec/cluster/planner.mu:271 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -536,7 +546,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:291)
+ * (spec/cluster/planner.mu:293)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -567,7 +577,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:312 */
+/** spec/cluster/planner.mu:314 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

@@ -1399,7 +1399,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'd411079734b72e4a72051c0f48019262446fb2e1791342e11cd553bb12ebe5d6',
+  hash: 'b36d2ef20796b3dd890aab3c6dbcdbcb33d7569f75f7f34d5b261edd2cdf364f',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -317,7 +317,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '2bf3d0e9fab365a6e10afe223f608b28573d9d064c65d072cd5663883a41b7a9',
+  hash: 'ccd317827378376415faff207bc903b586e518cbf7616174b19d2d38cc0ebb00',
   config: settings.fields,
   phases: [],
   state: rules.state,

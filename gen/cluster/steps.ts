@@ -351,7 +351,55 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
   )
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:131) */
+/**
+ * Orders each promotion after the demotions of its resource on other nodes. The scheduler, like Pacemaker's, omits that for a cloned group
+ * of which only the first members are promoted. (spec/cluster/steps.mu:132)
+ */
+export function promotingAfterDemotions(steps: SortedMap<number, Step>): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  for (const [id, s] of pairs(steps2)) {
+    const it = s.deed
+    matched: {
+      if (it.kind === 'Runs') {
+        const { host: h, job } = it
+        if (job.task === taskPromote) {
+          const demotions = setOf<number>(
+            pairs(steps2).filter(([d, other]) => demotesElsewhere(other, job.name, h)).map(([d, other]) => d),
+          )
+          const missing = size(demotions) === 0
+            ? emptySet<number>()
+            : without(demotions, withPredecessors(steps2, setOf<number>([id])))
+          if (size(missing) !== 0) {
+            steps2 = put(
+              steps2,
+              id,
+              alter(valueAt(steps2, id, '137:26'), {
+                after: union(s.after, without(missing, withSuccessors(steps2, setOf<number>([id])))),
+              }),
+            )
+          }
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+  return steps2
+}
+
+/** spec/cluster/steps.mu:141 */
+export function demotesElsewhere(step: Step, name2: string, host: number): boolean {
+  const it = step.deed
+  if (it.kind === 'Runs') {
+    const { host: h, job } = it
+    return job.task === taskDemote && job.name === name2 && h !== host
+  }
+  return false
+}
+
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:147) */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -365,29 +413,29 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:137) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:153) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '140:3')
+    round(turn, limit, '156:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
   return all
 }
 
-/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:148) */
+/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:164) */
 export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '151:3')
+    round(turn, limit, '167:3')
     let before2: SortedSet<number> = emptySet<number>()
     for (const id of more.items) {
-      before2 = union(before2, valueAt(steps, id, '153:41').after)
+      before2 = union(before2, valueAt(steps, id, '169:41').after)
     }
     more = only(without(before2, all), id2 => has(steps, id2))
     all = union(all, more)
@@ -397,7 +445,7 @@ export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet
 
 /**
  * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:161)
+ * (spec/cluster/steps.mu:177)
  */
 export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
   const kept = withPredecessors(steps, some)
@@ -405,7 +453,7 @@ export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<num
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:166 */
+/** spec/cluster/steps.mu:182 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -420,7 +468,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze` or `demote`. The
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
- * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:177)
+ * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:193)
  */
 export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   const policy = work.options.policy
@@ -449,7 +497,7 @@ export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Wo
   )
 }
 
-/** spec/cluster/steps.mu:197 */
+/** spec/cluster/steps.mu:213 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
@@ -457,7 +505,7 @@ export function isDoubtful(outcomes: List<Outcome>): boolean {
 /**
  * The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
  * stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
- * (spec/cluster/steps.mu:201)
+ * (spec/cluster/steps.mu:217)
  */
 export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return keepPairs(
@@ -467,8 +515,8 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
       it =>
         it.kind === 'Forgives'
           ? size(s.after) === 0 &&
-              isOnline(itemAt(cib.nodes, it.host, '207:36')) &&
-              itemAt(cib.nodes, it.host, '207:66').failures.items.some(f => f.name === it.name)
+              isOnline(itemAt(cib.nodes, it.host, '223:36')) &&
+              itemAt(cib.nodes, it.host, '223:66').failures.items.some(f => f.name === it.name)
           : false,
     ),
   )
@@ -476,7 +524,7 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
 
 /**
  * Whether a stop replaces a failed action whose fail count has been cleared. Until then its `on-fail` may keep the resource stopped.
- * (spec/cluster/steps.mu:213)
+ * (spec/cluster/steps.mu:229)
  */
 export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): boolean {
   return steps.values.some(
@@ -484,20 +532,20 @@ export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): bo
       s.deed,
       it =>
         it.kind === 'Runs' && it.job.task === taskStop
-          ? hasClearedFailure(outcomesOf(nodeHistoryOf(itemAt(cib.nodes, it.host, '216:101')), it.job))
+          ? hasClearedFailure(outcomesOf(nodeHistoryOf(itemAt(cib.nodes, it.host, '232:101')), it.job))
           : false,
     )
   )
 }
 
-/** spec/cluster/steps.mu:219 */
+/** spec/cluster/steps.mu:235 */
 export function hasClearedFailure(entries: List<Outcome>): boolean {
   return entries.items.some(o => isActionEntry(o) && showsFailure(o)) && !entries.items.some(o2 => o2.latest)
 }
 
 /**
  * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped or unpromoted.
- * (spec/cluster/steps.mu:223)
+ * (spec/cluster/steps.mu:239)
  */
 export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): boolean {
   let names: SortedSet<string> = emptySet<string>()
@@ -506,11 +554,11 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
     matched: {
       if (it.kind === 'Fences') {
         const { host: h } = it
-        if (!isOnline(itemAt(work.cib.nodes, h, '226:54'))) {
+        if (!isOnline(itemAt(work.cib.nodes, h, '242:54'))) {
           names = union(
             names,
             setOf<string>(
-              nodeHistoryOf(itemAt(work.cib.nodes, h, '231:38')).histories.items.filter(
+              nodeHistoryOf(itemAt(work.cib.nodes, h, '247:38')).histories.items.filter(
                 one => one.outcomes.items.some(o => showsFailure(o))
               ).map(one => one.name),
             ),
@@ -525,13 +573,13 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
   }
   return names.items.some(
     name2 => allNamed(work, name2).items.every(
-      r => itemAt(work.resources, r, '239:9').place === null ||
-        itemAt(work.resources, topOf(work, r), '240:14').promotable && !isFullyPromoted(work, name2)
+      r => itemAt(work.resources, r, '255:9').place === null ||
+        itemAt(work.resources, topOf(work, r), '256:14').promotable && !isFullyPromoted(work, name2)
     )
   )
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:244) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:260) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -555,7 +603,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:254)
+ * (spec/cluster/steps.mu:270)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -576,7 +624,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:268)
+ * find a resource to stop. (spec/cluster/steps.mu:284)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -590,7 +638,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:276 */
+/** spec/cluster/steps.mu:292 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -605,19 +653,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '287:56').name,
+    name: itemAt(work.resources, r, '303:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '288:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '304:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '289:54').name,
+    name: itemAt(work.resources, r, '305:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, taskMonitor, action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:298) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:314) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return taskStart
   if (task === 'Stop') return taskStop
@@ -630,10 +678,10 @@ export function agentActionOf(task: Task): string {
   return taskMonitor
 }
 
-/** spec/cluster/steps.mu:313 */
+/** spec/cluster/steps.mu:329 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '314:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '315:15')
+  const resource = itemAt(work.resources, r, '330:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '331:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -651,7 +699,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects a stopped resource.
- * (spec/cluster/steps.mu:332)
+ * (spec/cluster/steps.mu:348)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
@@ -671,18 +719,18 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:343)
+ * (spec/cluster/steps.mu:359)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '347:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '363:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '348:19').resource,
+        itemAt(work.actions, s.action, '364:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '349:22').removed &&
-                itemAt(work.resources, topOf(work, it), '349:52').promotable
+            ? itemAt(work.resources, it, '365:22').removed &&
+                itemAt(work.resources, topOf(work, it), '365:52').promotable
             : false,
       )
   )
@@ -691,35 +739,35 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:356)
+ * (spec/cluster/steps.mu:372)
  */
 export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    return isProbe(job) && itemAt(cib.nodes, h, '357:60').promotions.items.some(score => score.name === job.name)
+    return isProbe(job) && itemAt(cib.nodes, h, '373:60').promotions.items.some(score => score.name === job.name)
   }
   return false
 }
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:362)
+ * (spec/cluster/steps.mu:378)
  */
 export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
-    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '365:50').promotions.items.some(
+    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '381:50').promotions.items.some(
       score => score.name === command.job.name
     )
       ? startsAfterFailure(command, cib)
       : false)
 }
 
-/** spec/cluster/steps.mu:370 */
+/** spec/cluster/steps.mu:386 */
 export function startsAfterFailure(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (job.task === taskStart) {
-      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '372:42')), job).items.some(
+      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '388:42')), job).items.some(
         o => isActionEntry(o) && showsFailure(o)
       )
     }
@@ -731,14 +779,14 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
- * (spec/cluster/steps.mu:377)
+ * (spec/cluster/steps.mu:393)
  */
 export function isOfPromotable(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     return indices(work.resources).items.some(
-      r => itemAt(work.resources, r, '380:7').name === job.name &&
-        itemAt(work.resources, topOf(work, r), '380:46').promotable
+      r => itemAt(work.resources, r, '396:7').name === job.name &&
+        itemAt(work.resources, topOf(work, r), '396:46').promotable
     )
   }
   return false
@@ -747,7 +795,7 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
 /**
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
- * (spec/cluster/steps.mu:386)
+ * (spec/cluster/steps.mu:402)
  */
 export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
@@ -761,11 +809,11 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-/** spec/cluster/steps.mu:391 */
+/** spec/cluster/steps.mu:407 */
 export function isFullyPromoted(work: Work_, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '395:11').name === name2 && itemAt(work.resources, r, '395:46').next === promoted
+      r => itemAt(work.resources, r, '411:11').name === name2 && itemAt(work.resources, r, '411:46').next === promoted
     ),
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))

@@ -288,7 +288,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '67f274e5e3739e1c676ab41033de9321a6bed55c8266d284f02035acdbe2e67e',
+  hash: '20696c7fec06265b6cf508abd04f4e1479d07b60306ee9ab0366670b5102ffa5',
   config: settings.fields,
   phases: [],
   state: rules.state,

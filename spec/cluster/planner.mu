@@ -29,10 +29,10 @@ use cluster/rejoining: probingBeforeUnfencing, stoppingSurvivorsFirst, unfencing
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/shutdown-locks: ShutdownLocks, locksAfter, locksInForce, withLocks
 use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fencesAwayFailure, probedResource,
-  promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
+  promotingAfterDemotions, promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
-use cluster/versions: deadManProtocol, gateProtocol, protocolVersion, unfencingProtocol
+use cluster/versions: deadManProtocol, gateProtocol, protocolVersion, rolesProtocol, unfencingProtocol
 
 /// - `cluster`: the replica, with the transient attributes.
 /// - `earlier`: the unfinished steps of the aborted transition.
@@ -232,6 +232,8 @@ fn afterProbes(inout steps: map<int, Step>, cib: Cib, protocol: int) {
 
 /// Removes the steps that have to wait for an event, and the orderings that would never be met.
 fn possibleSteps(inout steps: map<int, Step>, input: PlanInput, cib: Cib, work: SchedulerState) {
+  // The gate would refuse a promotion beside another that has yet to end.
+  if input.protocol >= rolesProtocol { promotingAfterDemotions(steps) }
   // A recovery waits for the resource with the opposite ticket constraint.
   steps := withoutWaitingStarts(steps, work)
   // A starting cluster fences a member for a lost ticket, but no node for being late.

@@ -127,6 +127,22 @@ fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> =
     }
     for id, s in steps
   }
+/// Orders each promotion after the demotions of its resource on other nodes. The scheduler, like Pacemaker's, omits that for a cloned group
+/// of which only the first members are promoted.
+fn promotingAfterDemotions(inout steps: map<int, Step>) {
+  for id, s in steps {
+    if s.command is RunOperation(h, job) and job.task == taskPromote {
+      let demotions = { d for d, other in steps where demotesElsewhere(other, job.name, h) }
+      let missing = if demotions == {} then {} else demotions - withPredecessors(steps, { id })
+      if missing != {} { steps[id].after := s.after + (missing - withSuccessors(steps, { id })) }
+    }
+  }
+}
+fn demotesElsewhere(step: Step, name: text, host: int): bool = match step.command {
+  RunOperation(h, job) => job.task == taskDemote and job.name == name and h != host
+  _ => false
+}
+
 /// The resource that a step probes, if it is a probe.
 fn probedResource(step: Step): text? = match step.command {
   RunOperation(_, job) where isProbe(job) => Some(job.name)

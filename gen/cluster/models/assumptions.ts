@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '56ca40022d6fbc76896bc918631d3c56962adf80908d07957e5a34b5165ce3ea',
+  hash: '50a4a2598d8054afd28c612a6108a3e0908bf95a41c634ef51167ccab02aa525',
   config: settings.fields,
   phases: [],
   state: rules.state,

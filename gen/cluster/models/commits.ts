@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: 'cb844f0d9ae829d2dee96ce547a993c2df66168248c883122ef73de93cea233c',
+  hash: '0fe336050b5184f383e1f004640de0d83164b7cd0545eba6f4743e3d3ca84247',
   config: settings.fields,
   phases: [],
   state: rules.state,

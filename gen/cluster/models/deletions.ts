@@ -19,10 +19,14 @@ import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../sr
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import {
   type Cluster,
+  type CompareParameters,
+  CompareParametersShape,
   type Ended,
   EndedShape,
   type Inherited,
   InheritedShape,
+  type ParametersCompared,
+  ParametersComparedShape,
   type Run,
   RunShape,
   type TicketStopped,
@@ -44,6 +48,7 @@ const { itemAt, range } = partialOps(file)
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const takes$ = maker<Takes>('kind', 'job')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
+const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
@@ -125,6 +130,7 @@ function react(name: string): Reaction<ServicesWork> {
     .with('start', () => x => onStart(x))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
     .with('takes', () => (x, { body }) => onTakes(x, body as Takes))
+    .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
     .with('TicketStopped', () => x => onTicketStopped(x))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -145,16 +151,16 @@ function onStart(x: ServicesWork): void {
 function onRun(x: ServicesWork, { job }: Run): void {
   const { state } = x
   state.wasHurried = x.wrote(1, state.wasHurried || job.task === taskStop && job.timeout !== stopTimeout)
-  if (x.asked(2, job.task === taskMonitor)) {
-    report(x, job, has(state.active, serviceOf(job)) ? exitOk : exitNotRunning)
-  } else {
-    x.arm(takes(job), 1000)
-  }
+  x.arm(takes(job), 1000)
 }
 
-/** spec/cluster/models/deletions.mu:67 */
+/** spec/cluster/models/deletions.mu:63 */
 function onTakes(x: ServicesWork, { job }: Takes): void {
   const { config, state } = x
+  if (x.asked(2, job.task === taskMonitor)) {
+    report(x, job, has(state.active, serviceOf(job)) ? exitOk : exitNotRunning)
+    return
+  }
   const fails = job.task === taskStop && has(config.stuck, job.name)
   if (x.asked(3, job.task === taskStart)) {
     state.active = x.wrote(4, union(state.active, setOf<string>([serviceOf(job)])))
@@ -168,12 +174,17 @@ function onTakes(x: ServicesWork, { job }: Takes): void {
 }
 
 /** spec/cluster/models/deletions.mu:79 */
+function onCompareParameters(x: ServicesWork, { job }: CompareParameters): void {
+  x.emit(ParametersCompared$({ kind: 'ParametersCompared', job, change: 'Same' }))
+}
+
+/** spec/cluster/models/deletions.mu:80 */
 function onTicketStopped(x: ServicesWork): void {
   const { state } = x
   state.wasReleasedEarly = x.wrote(10, state.wasReleasedEarly || size(state.active) !== 0)
 }
 
-/** spec/cluster/models/deletions.mu:80 */
+/** spec/cluster/models/deletions.mu:81 */
 function report(x: ServicesWork, job: Job, code: number): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
@@ -196,7 +207,7 @@ const settings: Settings<ServicesConfig> = {
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'if', file, line: 55, column: 8, text: 'started != {}' },
   /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout', field: 'wasHurried' },
-  /* 2 */ { kind: 'if', file, line: 61, column: 8, text: 'job.task == taskMonitor' },
+  /* 2 */ { kind: 'if', file, line: 64, column: 8, text: 'job.task == taskMonitor' },
   /* 3 */ { kind: 'if', file, line: 69, column: 8, text: 'job.task == taskStart' },
   /* 4 */ { kind: 'assign', file, line: 70, column: 7, text: 'active := active + { serviceOf(job) }', field: 'active' },
   /* 5 */ { kind: 'assign', file, line: 71, column: 7, text: 'started := started + { job.name }', field: 'started' },
@@ -204,7 +215,7 @@ const sites: readonly Site[] = [
   /* 7 */ { kind: 'assign', file, line: 73, column: 7, text: 'active := active - { serviceOf(job) }', field: 'active' },
   /* 8 */ { kind: 'assign', file, line: 74, column: 7, text: 'started := started - { job.name }', field: 'started' },
   /* 9 */ { kind: 'assign', file, line: 75, column: 7, text: 'stopped := stopped + { job.name }', field: 'stopped' },
-  /* 10 */ { kind: 'assign', file, line: 79, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
+  /* 10 */ { kind: 'assign', file, line: 80, column: 22, text: 'wasReleasedEarly := wasReleasedEarly or active != {}', field: 'wasReleasedEarly' },
 ]
 
 const rules: Rules<ServicesConfig, ServicesState> = {
@@ -225,22 +236,22 @@ const rules: Rules<ServicesConfig, ServicesState> = {
  * (spec/cluster/models/deletions.mu:35)
  */
 export const Services: Machine<ServicesConfig, ServicesState, {
-  hears: Run | TicketStopped,
-  emits: Ended | Inherited,
+  hears: Run | CompareParameters | TicketStopped,
+  emits: Ended | Inherited | ParametersCompared,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Services',
   module: 'cluster/models/deletions',
-  hash: '9420802ccdf546bb2b060fb399e09dfd639c397e1913564a343d808204b1fbad',
+  hash: '89eb6c4b769920bd80371002f9b7c29a550f180b552b3e53a5c2ffca817c0758',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'takes', tag: true, fields: [{ name: 'job', shape: JobShape }] }],
   receives: [],
-  hears: [RunShape, TicketStoppedShape],
+  hears: [RunShape, CompareParametersShape, TicketStoppedShape],
   sends: [],
-  emits: [EndedShape, InheritedShape],
+  emits: [EndedShape, InheritedShape, ParametersComparedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'def1c0a44818d4f16c37232a0918604849cfdc669e758f72b2c0e95487712735',
+  hash: '18d0553c10519bf0e8b50dee1d9084056bdde2228c8ba1905bd2cc478d0155d7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '30cae27aaf5b7479484d111ba87b1e7800ebc9eabde424c19f036e1c6514e275',
+  hash: 'ccedec83927a3a7e347fa83a06643e5460f74f856638fa949fcd48ffbd55a0bc',
   config: settings.fields,
   phases: [],
   state: rules.state,

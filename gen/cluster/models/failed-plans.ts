@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: 'daa88bfa08c884a91d8407fe2688f0e7ef864f00d86020be319c76d07a20a7a5',
+  hash: '5320a9b6c253f7cdef10eee80577d057ea5540fe7b93eb116307a08411f05703',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'c7ee269cc7347d1fec62f78a115de54de6d577900a3e89a01e7b5710aaf8010a',
+  hash: '88d3772a3165ae491914c1322e26f278bbbd6bd13ed0f77c8563cb3f1624d141',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '917db943ae351ff775b988313921ac5de01749af153fee17f379ff22c1e53e06',
+  hash: 'b46d68cda841c617656567d8acd530b10545d4ace1345b8371ddefb3c5dce2fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'c72f271c31f7fd4848995b8d75aef2af30e0558886ea913f02b9801a1d963be6',
+  hash: 'ec83e0273e5d89bf2f1b716111f40a4409827e6f2974fd9d2b879811a4308663',
   config: settings.fields,
   phases: [],
   state: rules.state,

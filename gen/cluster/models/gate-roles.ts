@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: '0a378f33ba625427fee841cbb5756093cd01ca898042fd116e14628d50bea0c1',
+  hash: 'c06c1518ee697076b76ebe0f04220cf3bdb17859c1afb5f4c9e17e2bf3d529cf',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '1abc39a1e9cab1a746754a4463b124844dcc8bb5d22c85f041f726b1af02d884',
+  hash: 'c75f64d684239f219c7b8a1645596e052d4dceee7b2fcaa63ad9e40415f56cf1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'd2bf830faab1bd41d5f22491094fc4843ce6859231e7af7662946d9185086efc',
+  hash: '26cc90b78fb08d2f3572b2905012f1fd9f857be053252d79e77a221a0f242a89',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '9ab7dc201f6a3af7cfb5097a6f8936ba0789dd4c80dd0c11c23e51c2f5fb8ed5',
+  hash: 'd65d4d585a841c86d4321ba199e20526e70cc16d3b544d879664810aff23f6e1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '09db6e247bd96b3ce74476e65879721ac3f422db26921a62a05ae6d2fcf882cd',
+  hash: 'cc9109d89936b92d256f0950200576040abbcc11d8223cc397bca22d3f1a0dd9',
   config: settings.fields,
   phases: [],
   state: rules.state,

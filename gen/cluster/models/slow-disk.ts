@@ -251,7 +251,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: 'a859714f9ea3e926131a7e4491709ab7ee1bbbc0f26f455b7771f02bb1713ee5',
+  hash: '9028e09bdfa0c35d0242bc4a6eca175943eff866a8db32740f683a04e94ce464',
   config: settings.fields,
   phases: [],
   state: rules.state,

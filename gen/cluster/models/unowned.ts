@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '917b1a48c910cd51a4ceac3f7526dd361db18bef42eedde08f7b5a07f768de47',
+  hash: '63034df152afc618afd6558b42512268b759ded3c9740f73db03303904b7fb43',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '36371f5cd39bf667610d7b08fd1fcce204f22940c0d9397bd659ead5013d1b5a',
+  hash: '56bf62d691e9ee89d39d03940fd88e3d27f36f20e51d410cb60ed20078f0962b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -49,9 +49,7 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: Work_): Sort
       deletion.created,
       setOf<string>(work.resources.items.filter(r => size(r.active) !== 0).map(r => r.name)),
     )
-    const probes = setOf<number>(
-      pairs(steps2).filter(([id, s]) => has(created, probedResource(s) ?? '')).map(([id, s]) => id),
-    )
+    const probes = probesOf(steps2, created)
     const stuck = unstopped(deletion, steps2, work)
     steps2 = orderLowerings(steps2, deletion.awaits, due, deleted)
     steps2 = orderSuccessors(
@@ -107,6 +105,11 @@ export function idsOf(due: SortedMap<Lowering, SortedSet<number>>, some: SortedS
 }
 
 /** spec/cluster/planner/former-order.mu:52 */
+export function probesOf(steps: SortedMap<number, Step>, names: SortedSet<string>): SortedSet<number> {
+  return setOf<number>(pairs(steps).filter(([id, s]) => has(names, probedResource(s) ?? '')).map(([id, s]) => id))
+}
+
+/** spec/cluster/planner/former-order.mu:55 */
 export function activationsOf(steps: SortedMap<number, Step>, names: SortedSet<string>): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
@@ -123,8 +126,9 @@ export function activationsOf(steps: SortedMap<number, Step>, names: SortedSet<s
 }
 
 /**
- * Orders each pair of lowerings of which one is of a deleted resource. The present constraints prevail if they contradict that.
- * (spec/cluster/planner/former-order.mu:64)
+ * Orders each pair of lowerings of which one is of a deleted resource. The present constraints prevail if they contradict that. After a
+ * restart of its daemon, only a probe shows that a former dependent is active, and has to stop first.
+ * (spec/cluster/planner/former-order.mu:68)
  */
 export function orderLowerings(
   steps: SortedMap<number, Step>,
@@ -135,14 +139,16 @@ export function orderLowerings(
   let steps2: SortedMap<number, Step> = steps
   const passing = dropKeys(awaits, deleted)
   for (const [one, ids] of pairs(keepKeys(due, keysOf(awaits)))) {
-    const reached = without(closureOf(passing, valueAt(awaits, one, '68:38')), setOf<Lowering>([one]))
-    const earlier = idsOf(due, has(deleted, one) ? reached : intersect(reached, deleted))
+    const reached = without(closureOf(passing, valueAt(awaits, one, '72:38')), setOf<Lowering>([one]))
+    const earlier = has(deleted, one)
+      ? union(idsOf(due, reached), probesOf(steps2, setOf<string>(reached.items.map(m => m.name))))
+      : idsOf(due, intersect(reached, deleted))
     for (const id of ids.items) {
       steps2 = put(
         steps2,
         id,
-        alter(valueAt(steps2, id, '71:7'), {
-          after: union(valueAt(steps2, id, '71:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
+        alter(valueAt(steps2, id, '77:7'), {
+          after: union(valueAt(steps2, id, '77:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
         }),
       )
     }
@@ -150,7 +156,7 @@ export function orderLowerings(
   return steps2
 }
 
-/** Those of `some` that wait for step `id`. (spec/cluster/planner/former-order.mu:77) */
+/** Those of `some` that wait for step `id`. (spec/cluster/planner/former-order.mu:83) */
 export function withSuccessorsAmong(
   steps: SortedMap<number, Step>,
   id: number,
@@ -164,7 +170,7 @@ export function withSuccessorsAmong(
 /**
  * Makes the successors wait for the `stops`. A renamed resource would be found by its probe, and then be stopped under its old name. The
  * scheduler puts that probe before the stops of its dependents, so those orderings are removed.
- * (spec/cluster/planner/former-order.mu:82)
+ * (spec/cluster/planner/former-order.mu:88)
  */
 export function orderSuccessors(
   steps: SortedMap<number, Step>,
@@ -180,38 +186,38 @@ export function orderSuccessors(
     steps2 = put(
       steps2,
       id,
-      alter(valueAt(steps2, id, '84:46'), { after: without(valueAt(steps2, id, '84:65').after, probes) }),
+      alter(valueAt(steps2, id, '90:46'), { after: without(valueAt(steps2, id, '90:65').after, probes) }),
     )
   }
   for (const id2 of without(union(probes, activations), withPredecessors(steps2, stops)).items) {
     steps2 = put(
       steps2,
       id2,
-      alter(valueAt(steps2, id2, '86:5'), { after: union(valueAt(steps2, id2, '86:24').after, stops) }),
+      alter(valueAt(steps2, id2, '92:5'), { after: union(valueAt(steps2, id2, '92:24').after, stops) }),
     )
   }
   return steps2
 }
 
-/** The deleted resources that stay active in this transition. (spec/cluster/planner/former-order.mu:91) */
+/** The deleted resources that stay active in this transition. (spec/cluster/planner/former-order.mu:97) */
 export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, work: Work_): List<Resource> {
   const stopping = setOf<number | null>(
-    steps.values.filter(s => itemAt(work.actions, s.action, '92:76').task === 'Stop').map(
-      s => itemAt(work.actions, s.action, '92:20').resource
+    steps.values.filter(s => itemAt(work.actions, s.action, '98:76').task === 'Stop').map(
+      s => itemAt(work.actions, s.action, '98:20').resource
     ),
   )
   return new List<Resource>(
     work.top.items.filter(
-      r => has(deletion.operations, itemAt(work.resources, r, '96:11').name) &&
-        size(itemAt(work.resources, r, '96:61').active) !== 0 &&
+      r => has(deletion.operations, itemAt(work.resources, r, '102:11').name) &&
+        size(itemAt(work.resources, r, '102:61').active) !== 0 &&
         !has(stopping, r)
-    ).map(r => itemAt(work.resources, r, '94:5')),
+    ).map(r => itemAt(work.resources, r, '100:5')),
   )
 }
 
 /**
  * Whether a deleted resource that depended on this ticket is still active.
- * (spec/cluster/planner/former-order.mu:101)
+ * (spec/cluster/planner/former-order.mu:107)
  */
 export function isHeldByDeleted(work: Work_, ticket: string): boolean {
   return deletionsIn(work.cib).items.some(

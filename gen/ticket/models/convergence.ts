@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '8655423b301d816fb97bdfce3fcad53388850c68c7024c4f73e571697b5e67b3',
+  hash: '03cf8e6630cc842ed0671cecae8d83e15b51c48f0aa5f3edf5baba5f5f304837',
   config: settings.fields,
   phases: [],
   state: rules.state,

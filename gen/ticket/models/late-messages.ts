@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: 'b093a41263c3fd1be86205e6d50d244b98b14523bb2d734bd9db669a12a2dd97',
+  hash: 'e8a337ba4162186d4f2f6119a422a19e045be2b8ae6464936accf1ae6160de3f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '57bfd0b588da219bdd58bff6a56503aa2e10fafe7913c11b4f952ae4c5dce2a2',
+  hash: '61c07bf75123f1e12b0cec5bc40500c8bb0154078515455767c1dd36f45d545e',
   config: settings.fields,
   phases: [],
   state: rules.state,

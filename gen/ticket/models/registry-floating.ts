@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '89732113765003ca4e937572f04aaa765cc5aa0ecc01dd79d903dbec513f4c74',
+  hash: 'bc74a01c69ae696bd76351b60bfda2cecfd9219379933b5ba26d529853de426f',
   config: settings.fields,
   phases: [],
   state: rules.state,

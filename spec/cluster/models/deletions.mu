@@ -8,7 +8,7 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, Cluster, Inherited, RunAgent, TicketStopped
+use cluster/messages: AgentExited, Cluster, CompareParameters, Inherited, ParametersCompared, RunAgent, TicketStopped
 use cluster/outcomes: AgentResult, Job
 use cluster/properties: ChangesKept
 use cluster/replication: Replicator
@@ -58,13 +58,13 @@ machine Services {
   }
   on RunAgent(job) {
     wasHurried := wasHurried or job.task == taskStop and job.timeout != stopTimeout
-    if job.task == taskMonitor {
-      report(job, if serviceOf(job) in active then exitOk else exitNotRunning)
-    } else {
-      arm takes(job)
-    }
+    arm takes(job)
   }
   on takes(job) {
+    if job.task == taskMonitor {
+      report(job, if serviceOf(job) in active then exitOk else exitNotRunning)
+      return
+    }
     let fails = job.task == taskStop and job.name in config.stuck
     if job.task == taskStart {
       active := active + { serviceOf(job) }
@@ -76,6 +76,7 @@ machine Services {
     }
     report(job, if fails then exitError else exitOk)
   }
+  on CompareParameters(job) { emit ParametersCompared(job, change: Same) }
   on TicketStopped { wasReleasedEarly := wasReleasedEarly or active != {} }
   routine report(job: Job, code: int) {
     emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
@@ -111,8 +112,9 @@ model GroupDeleted {
     forall n in members:
       n.up and n.idle and n.replica.cluster.source != ""
         implies n.Services.active == {} and (n.deletions == {} or size(n.Controller.members) < size(members))
+  always eventually rests: forall n in members: n.up and n.idle
   sometimes deleted: exists n in members: "files" in n.stopped
-  expect holds, distinct 217
+  expect holds, distinct 276
 }
 
 /// The same on a pair. The change may be made while the daemon of the group's node is down, and its origin may die.
@@ -126,15 +128,29 @@ model GroupDeletedOnPair of GroupDeleted {
     operator Kill at members <= 1
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
-  always samePlans: 1.idle and 2.idle and 1.replica.place == 2.replica.place implies 1.replica == 2.replica
-  expect holds, distinct 26_873
+  always samePlans:
+    (forall n in members: n.up and n.Controller.phase == Acting) and 1.replica.place == 2.replica.place
+      implies 1.replica == 2.replica
+  expect holds, distinct 17_686
+}
+
+/// The group's node misses the change, and the other node restarts before it is back. Only the former then has a record.
+model DeletionMissed of GroupDeletedOnPair {
+  world {
+    operator Kill at members <= 2
+  }
+  always eventually rests: true
+  within inTurn:
+    if 1.acknowledged == {} then 1.up and (1.wishes == [] or 1.Controller.members == { 1 } and not 2.up) else true
+  within backLast: 1.acknowledged == {} or not 2.up or 1.up and 1.wishes == []
+  expect holds, distinct 76_408
 }
 
 /// The file system gets another name. The probe by that name must not find what the stop by the old name then unmounts.
 model MemberRenamed of GroupDeleted {
   nodes members { Console { base: grouped(1, ["mount", "web"]) } }
   always carriedOut: 1.up and 1.idle implies 1.Services.active == { "files", "web" }
-  expect holds, distinct 296
+  expect holds, distinct 405
 }
 
 /// A member in the middle is deleted, and the others keep running.
@@ -145,7 +161,7 @@ model MemberDeleted of GroupDeleted {
   }
   always carriedOut: 1.stopped subset { "address" }
   sometimes deleted: "address" in 1.stopped
-  expect holds, distinct 197
+  expect holds, distinct 343
 }
 
 /// The web server does not stop. Its file system stays mounted, and does not start under the new name.
@@ -153,20 +169,27 @@ model DeletionBlocked of GroupDeleted {
   nodes members { Services { stuck: { "web" } }, Console { base: grouped(1, ["mount"]) } }
   always carriedOut: no h in 1.own.histories: h.name == "mount"
   sometimes deleted: 1.idle and 1.own.failures != []
-  expect holds, distinct 155
+  expect holds, distinct 204
+}
+
+/// The file system is not unmounted, and so is not mounted under its new name.
+model RenamingBlocked of DeletionBlocked {
+  nodes members { Services { stuck: { "files" } } }
+  expect holds, distinct 248
 }
 
 /// The group depends on a ticket, and does not stop. The site must not report that the ticket is free for another.
 model TicketedGroupDeleted of GroupDeleted {
   nodes members {
     Controller { initial: ticketed(grouped(1, ["files", "web"]), "stop") },
-    Services { stuck: { "web" } }
+    Services { stuck: { "files" } }
   }
   world {
     operator Command(wish in { Grant, Replace, Revoke }) at members <= 3
   }
+  always eventually rests: true
   within eachOnce: size(1.wishes) == size(toSet(1.wishes)) and first(1.wishes) ?? Grant == Grant
   always carriedOut: not 1.wasReleasedEarly
   sometimes deleted: 1.replica.cluster.cib.resources == [] and 1.vacant != {}
-  expect holds, distinct 7_812
+  expect holds, distinct 9_537
 }

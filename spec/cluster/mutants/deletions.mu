@@ -1,7 +1,8 @@
 /// Faults in the stopping of deleted resources.
 
 use cluster/controller: Controller
-use cluster/models/deletions: DeletionBlocked, GroupDeleted, GroupDeletedOnPair, MemberRenamed, TicketedGroupDeleted
+use cluster/models/deletions: DeletionBlocked, DeletionMissed, GroupDeleted, MemberRenamed, RenamingBlocked,
+  TicketedGroupDeleted
 
 /// Deleted resources are orphans, and stop in no order, as in Pacemaker.
 mutant DeletesInAnyOrder of Controller on GroupDeleted {
@@ -22,7 +23,7 @@ mutant DeletionIsVolatile of Controller on GroupDeleted {
 }
 
 /// A node that returns plans with a record that the others have dropped.
-mutant KeepsDeletionsToItself of Controller on GroupDeletedOnPair {
+mutant KeepsDeletionsToItself of Controller on DeletionMissed {
   change `emit Announce(msg: DeletionsKnown(ring, deletions: deletions))` to ``
   caught by samePlans
 }
@@ -33,6 +34,12 @@ mutant ProbesBeforeDeletion of Controller on MemberRenamed {
   caught by carriedOut
 }
 
+/// A restarted daemon unmounts a renamed file system before it has found the service on it.
+mutant StopsBeforeDependentsAreProbed of Controller on MemberRenamed {
+  change `probesOf(steps, { m.name for m in reached })` to `{}`
+  caught by inOrder
+}
+
 /// A file system is unmounted below a service whose stop has failed.
 mutant StopsBelowFailedStop of Controller on DeletionBlocked {
   change `steps := steps - withSuccessors(steps, idsOf(due, held))` to ``
@@ -40,7 +47,7 @@ mutant StopsBelowFailedStop of Controller on DeletionBlocked {
 }
 
 /// A renamed resource starts although its former self has not stopped.
-mutant StartsBesideFormerSelf of Controller on DeletionBlocked {
+mutant StartsBesideFormerSelf of Controller on RenamingBlocked {
   change `r.managed or r.blocked` to `false`
   caught by carriedOut
 }

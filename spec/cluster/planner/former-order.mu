@@ -13,7 +13,7 @@ fn inFormerOrder(inout steps: map<int, Step>, work: SchedulerState) {
     let due = loweringsIn(steps, work)
     let deleted = { one for one in keys(due) where one.name in deletion.operations }
     let created = deletion.created - { r.name for r in work.resources where r.active != [] }
-    let probes = { id for id, s in steps where probedResource(s) ?? "" in created }
+    let probes = probesOf(steps, created)
     let stuck = unstopped(deletion, steps, work)
     orderLowerings(steps, deletion.awaits, due, deleted)
     orderSuccessors(steps, idsOf(due, deleted), probes, activationsOf(steps, created + deletion.deferred))
@@ -49,6 +49,9 @@ fn idsOf(due: map<Lowering, set<int>>, some: set<Lowering>): set<int> {
   return ids
 }
 
+fn probesOf(steps: map<int, Step>, names: set<text>): set<int> =
+  { id for id, s in steps where probedResource(s) ?? "" in names }
+
 fn activationsOf(steps: map<int, Step>, names: set<text>): set<int> =
   {
     id
@@ -60,13 +63,16 @@ fn activationsOf(steps: map<int, Step>, names: set<text>): set<int> =
     }
   }
 
-/// Orders each pair of lowerings of which one is of a deleted resource. The present constraints prevail if they contradict that.
+/// Orders each pair of lowerings of which one is of a deleted resource. The present constraints prevail if they contradict that. After a
+/// restart of its daemon, only a probe shows that a former dependent is active, and has to stop first.
 fn orderLowerings(inout steps: map<int, Step>, awaits: Relation, due: map<Lowering, set<int>>, deleted: set<Lowering>) {
   // The walk from one lowering can end at the next deleted one, which waits for the rest.
   let passing = awaits - deleted
   for one, ids in due & keys(awaits) {
     let reached = closureOf(passing, awaits[one]) - { one }
-    let earlier = idsOf(due, if one in deleted then reached else reached & deleted)
+    let earlier =
+      if one in deleted then idsOf(due, reached) + probesOf(steps, { m.name for m in reached })
+      else idsOf(due, reached & deleted)
     for id in ids {
       steps[id].after := steps[id].after + (earlier - withSuccessorsAmong(steps, id, earlier))
     }

@@ -49,14 +49,14 @@ const force = [
   '--force',
   'accept names that look mistyped, missing parameters, and agents that this node lacks',
 ] as const
-const noStop = ['--no-stop', 'delete resources without stopping them first'] as const
+const noStop = ['--no-stop', 'delete resources even if they cannot be stopped, and do not wait for that'] as const
 const showSecrets = ['--show-secrets', 'do not mask passwords'] as const
 const score = ['--score <score>', 'an integer, INFINITY or -INFINITY (default: INFINITY)'] as const
 const id = ['--id <id>', 'its name (default: made from the operands)'] as const
 
 function applying(name: 'apply' | 'edit', verb: Verb): Verb {
   const complete = verb
-    .option('--allow-delete', 'delete the resources that the text lacks without asking')
+    .option('--allow-delete', 'delete what the text lacks without asking')
     .option(...noStop)
     .option(...force)
     .option('--message <text>', 'describe the change for the history')
@@ -117,7 +117,7 @@ export const resourceActions: readonly Verb[] = [
     'remove',
     new Verb(
       'delete <resource...>',
-      'stop it, and delete it with its members and constraints',
+      'delete it with its members and constraints, and wait until it has stopped',
       'muster resource delete web',
     ).option(...noStop),
   ),

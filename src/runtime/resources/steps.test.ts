@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { emptyHistory, withAgentResult, withOutdatedParameters } from '../../../gen/cluster/outcomes.ts'
-import { readySteps, type Step, stepsOf } from '../../../gen/cluster/steps.ts'
+import { idleInput, planTransition } from '../../../gen/cluster/planner.ts'
+import { readySteps, type Step, stepsOf, withPredecessors } from '../../../gen/cluster/steps.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import { decided, dummy, runs } from '../../policy/testing/small-cib.ts'
 import { job } from './testing/cib.ts'
@@ -54,4 +55,28 @@ test('a demotion after a change of agent leaves the old agent in the history', (
   expect(withAgentResult(promoted, job('db', 'demote', { type: 'Other' }), ok, true).histories.at(0)?.type).toBe(
     'Trial',
   )
+})
+
+test('a promotion waits for the demotion of a cloned group that is only half promoted', () => {
+  const inner = (id: string, task: string) =>
+    runs(id)
+      .replace('"start"', `"${task}"`)
+      .replace(/<\/?lrm(_resources)?>/g, '')
+  const state = (task: string, score: number) =>
+    `<transient_attributes><instance_attributes><nvpair name="master-x" value="${score}"/></instance_attributes></transient_attributes>
+    <lrm><lrm_resources>${inner('x', task)}${inner('y', 'start')}</lrm_resources></lrm>`
+  const { input } = decided({
+    resources: `<master id="both"><group id="pair">${dummy('x')}${dummy('y')}</group></master>`,
+    states: { a: state('start', 100), b: state('promote', 5) },
+  })
+  const isOrdered = (protocol: number) => {
+    const { steps } = planTransition(rec({ ...idleInput(input.cib), protocol }))
+    const [promotion, demotion] = ['promote', 'demote'].map(
+      task =>
+        [...steps].find(([, { deed }]) => deed.kind === 'Runs' && deed.job.name === 'x' && deed.job.task === task)[0],
+    )
+    return withPredecessors(steps, setOf([promotion])).has(demotion)
+  }
+  // The members of an older ring must plan alike, and their gate refuses that promotion.
+  expect([9, 10].map(isOrdered)).toEqual([false, true])
 })

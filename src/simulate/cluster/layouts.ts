@@ -40,6 +40,8 @@ export function layoutOf(root: Element): Layout {
   return { bundles, orders: orders.map(({ attributes: { first = '', then = '' } }) => [first, then]) }
 }
 
+const monitors = 'op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted'
+
 /** The text sets no hold. Like many published ones, it has `target-role=Started` and the like on some resources. */
 export function textOf({ bundles, orders }: Layout): string {
   const releasing = (id: string): string =>
@@ -50,11 +52,10 @@ export function textOf({ bundles, orders }: Layout): string {
   const lines = bundles.flatMap(({ members, group, clone, promotable }) => [
     ...members.map(
       id =>
-        `primitive ${id} ocf:test:Service params service=${serviceOf(id)}${meta(id, ' resource-stickiness=100')} op stop timeout=30s`,
+        `primitive ${id} ocf:test:Service params service=${serviceOf(id)}${promotable ? ` sets_score=1 ${monitors}` : ''} op stop timeout=30s${meta(id, ' resource-stickiness=100')}`,
     ),
     ...(group ? [`group ${group} ${members.join(' ')}${meta(group)}`] : []),
     ...(clone ? [`clone ${clone} ${group ?? members[0]}${meta(clone, promotable ? ' promotable=true' : '')}`] : []),
-    ...(clone && promotable ? [`location ${clone}-score ${clone} rule $role=Promoted 10: defined #uname`] : []),
   ])
   return [...lines, ...orders.map(([first, then]) => `order ${then}-order Mandatory: ${first} ${then}`), ''].join('\n')
 }
@@ -129,15 +130,15 @@ export function editedLayout(r: Random, old: Layout, how: LayoutEdit, fresh: () 
     case 'clone':
       return result([{ ...chosen, clone: chosen.clone ?? `text-clone-${fresh()}` }], chosen.members)
     case 'unclone':
-      return result([{ ...chosen, clone: undefined }], chosen.members)
+      return result([{ ...chosen, clone: undefined, promotable: false }], chosen.members)
   }
 }
 
 function withNewBundle(r: Random, { bundles, orders }: Layout, fresh: () => number): Layout {
   const members = Array.from({ length: r.between(1, 3) }, () => `text-${fresh()}-0`)
   const group = members.length > 1 || r.chance(0.3) ? `text-group-${fresh()}` : undefined
-  const clone = r.chance(0.25) ? `text-clone-${fresh()}` : undefined
-  const added = { members, group, clone, promotable: clone !== undefined && r.chance(0.5) }
+  const clone = r.chance(group ? 0.2 : 0.5) ? `text-clone-${fresh()}` : undefined
+  const added = { members, group, clone, promotable: clone !== undefined && group === undefined }
   const first = bundles.length > 0 && r.chance(0.5) ? topOf(r.pick(bundles)) : undefined
   return { bundles: [...bundles, added], orders: first ? [...orders, [first, topOf(added)]] : orders }
 }

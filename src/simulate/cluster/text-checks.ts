@@ -8,7 +8,10 @@ import { isIsolated } from './fabric.ts'
 import { dependentsOf, type Layout, layoutOf, serviceOf } from './layouts.ts'
 import { type Machine, type Site, violate, type World } from './world.ts'
 
-type Acknowledge = (epoch: number) => void
+/** `machine` has answered that the change is stored as this epoch. */
+type Acknowledge = (machine: Machine, epoch: number) => void
+/** A node that was cut off may have another change with the same epoch, but not from as late a ring. */
+type Version = { readonly ring: number; readonly epoch: number }
 type Service = number | undefined
 
 export interface TextChecks {
@@ -18,7 +21,7 @@ export interface TextChecks {
   readonly holding: (members: readonly string[], node: string | undefined) => Acknowledge
   /** An operator ends holds, until the result is called. */
   readonly releasing: () => () => void
-  readonly seen: (root: Element) => void
+  readonly seen: (machine: Machine, root: Element) => void
   /** The dry run of the latest change. */
   readonly predicted: (prediction: Prediction) => void
 }
@@ -28,9 +31,9 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
   const site = world.sites[0] as Site
   const machines = (): Machine[] => [...site.machines, ...site.remotes]
   const servicesIn = ({ bundles }: Layout): Service[] => bundles.flatMap(one => one.members.map(serviceOf))
-  let holds: { readonly service: Service; readonly node: string | undefined; readonly epoch: number }[] = []
-  /** The epochs at which services were created and deleted. One leaves `created` when its deletion is sent. */
-  const [created, deleted] = [new Map<Service, number>(), new Map<Service, number>()]
+  let holds: { readonly service: Service; readonly node: string | undefined; readonly since: Version }[] = []
+  /** The versions in which services were created and deleted. One is `doomed` once its deletion has been sent. */
+  const [created, deleted] = [new Map<Service, Version>(), new Map<Service, Version>()]
   const doomed = new Set<Service>()
   /** For each primitive that a change may have deleted, those that it deletes too and that have to stop first. */
   const awaited = new Map<string, readonly string[]>()
@@ -54,9 +57,10 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
       }
     Object.assign(site, { primitives: known })
     const staying = new Set(now.bundles.flatMap(one => one.members))
-    return epoch => {
-      for (const one of after) if (!before.includes(one)) created.set(one, epoch)
-      for (const one of gone) deleted.set(one, epoch)
+    return (machine, epoch) => {
+      const since = { ...versionAt(machine), epoch }
+      for (const one of after) if (!before.includes(one)) created.set(one, since)
+      for (const one of gone) deleted.set(one, since)
       for (const bundle of old.bundles)
         for (const [at, id] of bundle.members.entries()) {
           const later = [...bundle.members.slice(at + 1), ...dependentsOf(old, bundle)]
@@ -69,24 +73,27 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
     }
   }
 
-  function seen(root: Element): void {
+  function seen(machine: Machine, root: Element): void {
     const [epoch, present] = [Number(root.attributes.epoch), servicesIn(layoutOf(root))]
+    const knows = (since: Version): boolean => includes({ ...versionAt(machine), epoch }, since)
     for (const [one, since] of created)
       check(
-        since > epoch || doomed.has(one) || present.includes(one),
+        !knows(since) || doomed.has(one) || present.includes(one),
         'editKept',
         `epoch ${epoch} lacks service ${one}`,
       )
     for (const [one, since] of deleted)
-      check(since > epoch || !present.includes(one), 'editKept', `epoch ${epoch} has service ${one} again`)
+      check(!knows(since) || !present.includes(one), 'editKept', `epoch ${epoch} has service ${one} again`)
   }
 
   function executes(machine: Machine, { job: { name, task } }: Execute): void {
     const service = serviceOf(name)
     if (service === undefined) return
-    const epoch = replicatorAt(machine)?.loaded.at(0)?.lineage.at(0)?.epoch ?? -1
     const isHeld = holds.some(
-      one => one.service === service && one.epoch <= epoch && (one.node ?? machine.name) === machine.name,
+      one =>
+        one.service === service &&
+        includes(versionAt(machine), one.since) &&
+        (one.node ?? machine.name) === machine.name,
     )
     if (task === 'start' || task === 'promote')
       check(!isHeld, 'staysHeld', `${machine.name} begins the ${task} of ${name}, which an operator has held`)
@@ -112,9 +119,10 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
     sent,
     seen,
     holding: (members, node) => {
-      const since = openReleases > 0 ? -1 : releases
-      return epoch => {
-        if (since === releases) holds.push(...members.map(id => ({ service: serviceOf(id), node, epoch })))
+      const earlier = openReleases > 0 ? -1 : releases
+      return (machine, epoch) => {
+        const since = { ...versionAt(machine), epoch }
+        if (earlier === releases) holds.push(...members.map(id => ({ service: serviceOf(id), node, since })))
       }
     },
     releasing: () => {
@@ -132,3 +140,11 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
     },
   }
 }
+
+function versionAt(machine: Machine): Version {
+  const revision = replicatorAt(machine)?.loaded.at(0)?.lineage.at(0)
+  return { ring: revision?.ring.seq ?? -1, epoch: revision?.epoch ?? -1 }
+}
+
+const includes = (later: Version, earlier: Version): boolean =>
+  later.ring >= earlier.ring && later.epoch >= earlier.epoch

@@ -16,7 +16,7 @@ import { editedLayout, isDrawn, type LayoutEdit, layoutOf, textOf, topOf } from 
 import type { Submit } from './marks.ts'
 import type { Fault } from './schedule.ts'
 import type { TextChecks } from './text-checks.ts'
-import { type Machine, violate, type World } from './world.ts'
+import { isRunning, type Machine, violate, type World } from './world.ts'
 
 /** The node has not answered, or the client has died. */
 class Abandoned extends Error {}
@@ -29,6 +29,8 @@ export function createTexts(
   let count = 0
 
   async function ask<T>(machine: Machine, label: string, body: object): Promise<T> {
+    // `submit` would turn to another node, whereas a client stays with its own.
+    if (!isRunning(machine, 'node')) throw new Abandoned('the node does not answer')
     const answer = await submit(machine, label, body)
     if (answer instanceof Error) throw new Abandoned(answer.message)
     return answer as T
@@ -36,7 +38,7 @@ export function createTexts(
 
   async function read(machine: Machine): Promise<Element> {
     const root = readVerbatim((await ask<{ xml: string }>(machine, 'query', { do: 'cib' })).xml, 'CIB').root as Element
-    checks.seen(root)
+    checks.seen(machine, root)
     return root
   }
 
@@ -54,6 +56,7 @@ export function createTexts(
     if (resources.some(one => isDrawn(one.name) && !staying.has(one.name) && one.unmanaged)) return
     const acknowledge = checks.sent(old, layout, concerned)
     const write = async (patch: string, epoch: number): Promise<{ readonly epoch: number } | undefined> => {
+      if (!isRunning(machine, 'node')) throw new Abandoned('the node does not answer')
       const answer = submit(machine, `apply (${how})`, { do: 'cib-patch', patch, epoch })
       const result = dies ? new Error('the client dies') : await answer
       if (!(result instanceof Error)) return result as { readonly epoch: number }
@@ -61,7 +64,7 @@ export function createTexts(
       return undefined
     }
     const { epoch } = await swapped({ read: () => read(machine), write }, { before, after, edit })
-    acknowledge(epoch)
+    acknowledge(machine, epoch)
     const now = await read(machine)
     if (Number(now.attributes.epoch) === epoch && edit(now) !== now)
       violate(world, 'appliedOnce', `a second apply would change epoch ${epoch} again`)
@@ -87,12 +90,17 @@ export function createTexts(
     const node = how === 'ban' ? r.pick(machine.site?.machines ?? []).name : undefined
     const acknowledge = checks.holding(member ? [member] : bundle.members, node)
     const action = how === 'maintenance' ? 'maintenance-on' : how
-    acknowledge(
-      (await send({ action, resource: member ?? topOf(bundle), node, epoch: Number(root.attributes.epoch) })).epoch,
-    )
+    const { epoch } = await send({
+      action,
+      resource: member ?? topOf(bundle),
+      node,
+      epoch: Number(root.attributes.epoch),
+    })
+    acknowledge(machine, epoch)
   }
 
-  return async ({ kind, action = '', amount = 0 }, machine) => {
+  return async ({ kind, action = '', amount = 0 }, given) => {
+    const machine = [given, ...(given.site?.machines ?? [])].find(one => isRunning(one, 'node')) ?? given
     const r = random(amount)
     try {
       await (kind === 'hold' ? hold(r, machine, action) : apply(r, machine, action as LayoutEdit, kind !== 'apply'))

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '3ccf6228d6eb65922fb837a00d8e9ab325591671b69630f442f4b50fbdcb33a9',
+  hash: '2926f6910b6f6f095055d88d03465115b58cb67d48f74ba393f7c04fe317c20f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -70,6 +70,7 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
       const change: EditRequest['change'] = root => {
         const next = rolledBack(root, old)
         const [exposed] = exposedCopies(root, next)
+        // A client sets `checkAgents` unless the operator has given `--force`.
         return exposed && checkAgents ? { error: exposed.message } : next
       }
       const result = await submit(dryRun, { summary, epoch, checkAgents, change })
