@@ -21,6 +21,7 @@
 /// - `roles`: remembers for the gate the highest role that each instance may have.
 /// - `plan-digests`: verifies that all members have the same plan.
 /// - `failed-plans`: survives an error in the planner.
+/// - `overdue-plans`: abandons a plan for which a lost ticket cannot wait.
 /// - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
 /// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
 /// - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
@@ -350,6 +351,8 @@ machine Controller {
   include cluster/controller/plan-digests
 
   include cluster/controller/failed-plans
+
+  include cluster/controller/overdue-plans
 
   include cluster/controller/transition
 }

@@ -10,13 +10,16 @@
 /// cluster/models/leases checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
 /// restore a grant (`notRestored`, in `GrantAfterReboot`).
 
-use totem/delivery-queue: TakeDeliveries
+use totem/delivery-queue: LookAhead, TakeDeliveries
 use totem/types: Ring, Regular
-use cluster/messages: Grant, SequenceNumber, Announce, Announced, SubmitRequest, ApplyRequest, Synchronized,
-  StateSetAside, TicketsChanged, precedes
+use cluster/messages: Grant, SequenceNumber, Announce, Announced, MessageQueued, SubmitRequest, ApplyRequest,
+  Synchronized, StateSetAside, TicketsChanged, precedes
 
 /// To the runtime: a lease has expired on this node.
 signal LeaseExpired(ticket: text)
+/// From the controller, whose plan holds up the ring's messages. `GrantInDoubt` answers if they may hold the end of a grant.
+signal WatchGrants
+signal GrantInDoubt
 
 machine Leases {
   durable {
@@ -40,6 +43,19 @@ machine Leases {
   on Regular(ring) { position := SequenceNumber(ring: ring, index: 0) }
 
   on TakeDeliveries(waited) { lag := waited }
+
+  /// A lease that this node times ends with `LeaseExpired`. A grant without a lease ends only with a message.
+  on WatchGrants {
+    if not keys(grants) subset keys(held) {
+      emit GrantInDoubt
+    } else if exists _, g in grants: not g.leased {
+      emit LookAhead
+    }
+  }
+  on MessageQueued(msg) {
+    when msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _) else "it is no revocation"
+    if not granted and ticket in keys(grants) { emit GrantInDoubt }
+  }
 
   on StateSetAside(established) {
     if not established { revoked := {} }

@@ -259,6 +259,8 @@ type ControllerMessage as "CibWord" =
 signal Announce(msg as "word": ControllerMessage)
 /// Delivers a message, in the ring's total order.
 signal Announced(msg as "word": ControllerMessage, from: Node)
+/// A message that still waits in the queue of `totem/delivery-queue`, and may never take effect.
+signal MessageQueued(msg: ControllerMessage)
 
 /// Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
 /// `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.

@@ -2,6 +2,7 @@
 /// `Resources3` and the models derived from it (cluster/models/whole-nodes) have these stacks.
 
 use totem/types: Multicast, Deliver, Regular
+use totem/delivery-queue: PayloadQueued
 use totem/evs: Evs
 use totem/saves: AwaitSave, SaveEnded
 use totem/totempg: Totempg
@@ -27,7 +28,7 @@ use cluster/versions: Versions
 use cluster/watchdog: WatchdogWitness
 use cluster/nodelist: Nodelist
 use cluster/controller: Controller
-use cluster/messages: ControllerMessage, Announce, Announced
+use cluster/messages: ControllerMessage, Announce, Announced, MessageQueued
 
 /// Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes.
 extern fn written(word: ControllerMessage): text
@@ -108,6 +109,11 @@ machine ControllerWords {
     } else {
       assemble(body, pid mod mostParts, pid div mostParts, peer)
     }
+  }
+  on PayloadQueued(payload) {
+    when payload is GroupMcast(group, pid, body, _) and group == controllers and pid < mostParts
+      else "it is no whole message of a controller"
+    for msg in read(body) { emit MessageQueued(msg) }
   }
   /// Adds a fragment, and delivers the message after the last one.
   routine assemble(body: text, index: int, count: int, peer: Node) {

@@ -9,7 +9,7 @@
 /// totem/models/lag checks that lagging nodes still agree on their quorum (`Lagging2`), and that a node has noticed a partition or halted
 /// in time (`StalledNode`).
 
-use totem/types: Ring, SequencedMessage, Transitional
+use totem/types: Payload, Ring, SequencedMessage, Transitional
 
 type RingEvent =
   | MessageEvent(message: SequencedMessage)
@@ -20,6 +20,9 @@ type RingEvent =
 signal TakeDeliveries(count: int, waited: duration)
 /// Internal: each event is passed on after all consequences of the previous one.
 signal Dequeued(event: RingEvent)
+/// From a machine above: until the queue advances, show it each waiting payload that is not fragmented, with `PayloadQueued`.
+signal LookAhead
+signal PayloadQueued(payload: Payload)
 /// To the runtime: this node must halt, because its queue has not advanced in time or is `full`.
 signal DeliveriesStalled(full: bool)
 
@@ -30,6 +33,7 @@ part of Totempg {
   state {
     undelivered: list<RingEvent> = []
     undeliveredBytes: int = 0
+    looksAhead: bool = false
   }
   timer deliveryStall = config.stallLimit
 
@@ -38,10 +42,22 @@ part of Totempg {
     undelivered := append(undelivered, event)
     undeliveredBytes := undeliveredBytes + bytesOf(event)
     if undeliveredBytes > config.queueBytes { emit DeliveriesStalled(full: true) }
+    if looksAhead { showQueued(event) }
+  }
+
+  on LookAhead {
+    when not looksAhead else "all payloads have been shown"
+    looksAhead := true
+    for event in undelivered { showQueued(event) }
+  }
+  routine showQueued(event: RingEvent) {
+    when event is MessageEvent(message) else "it is a configuration"
+    for payload in wholePayloads(message.body) { emit PayloadQueued(payload) }
   }
 
   on TakeDeliveries(count, waited) {
     when undelivered != [] else "the queue is empty"
+    looksAhead := false
     for event in take(undelivered, count) {
       undeliveredBytes := undeliveredBytes - bytesOf(event)
       emit Dequeued(event)

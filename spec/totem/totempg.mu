@@ -123,6 +123,20 @@ machine Totempg {
     _ => 500
   }
 
+  fn wholePayloads(given: Body): list<Payload> {
+    var all: list<Payload> = []
+    match given {
+      Plain(payload) => all := [payload]
+      Packet(pieces, goesOn, continues) => for i in indices(pieces) {
+        if (i > 0 or continues == 0) and (i + 1 < size(pieces) or goesOn == 0) {
+          all := all + decoded(pieces[i])
+        }
+      }
+      Old(_) => all := []
+    }
+    return all
+  }
+
   on Delivered(of) {
     if config.queues { enqueue(MessageEvent(of)) } else { passMessage(of) }
   }

@@ -29,6 +29,10 @@ part of Controller {
       return Some(planTransition(input))
     }
     if unableToPlan != {} and self not in unableToPlan { return None }
+    if armed(planPause) {
+      planFailed := true
+      return None
+    }
     match attempt(Computed(planTransition(input)), Thrown) {
       Thrown(error) => {
         planFailed := true

@@ -13,6 +13,9 @@ use cluster/versions: gateProtocol
 type DigestedStep = { command: StepCommand, after: set<int> }
 extern fn digestOfPlan(steps: map<int, DigestedStep>): text
 
+/// Limits the rate of new rings if the difference persists.
+const renewalDelay: duration = 1s
+
 part of Controller {
   state in Acting {
     /// For each other member, the digests that it has yet to send, oldest first.
@@ -20,8 +23,7 @@ part of Controller {
     /// The first member whose digest differed.
     dissenter: Node? = None
   }
-  /// Limits the rate of new rings if the difference persists.
-  timer ringRenewal = 1s
+  timer ringRenewal = renewalDelay
 
   /// The fallback must differ from a plan with the same steps, because the members would go on differently. A marker sees to that.
   routine sendDigest(planned: map<int, Step>, isFallback: bool) {

@@ -43,6 +43,7 @@ part of Controller {
   /// because the current transition may be missing or aborted.
   routine orderFencing(node: Node, action: text, origin: Node, undelayed: bool) {
     let unusable = match place() {
+      Some(h) where armed(planPause) => barredWithoutPlan(replica.cluster.cib, h)
       Some(h) =>
         attempt(barredOn(runScheduler(replica.cluster.cib).work, h)) ?? barredWithoutPlan(replica.cluster.cib, h)
       None => { r.name for r in replica.cluster.cib.resources }

@@ -18,7 +18,7 @@ use cluster/planner/hidden-roles: withHiddenRoles
 use cluster/planner/stop-order: Lowering, closureOf, inStopOrder, lowerings, stopOrderOf
 use cluster/recovery: lineage
 use cluster/steps: Step, StepCommand, defaultOperationTimeout
-use cluster/ticket-loss: dependencies, dependents, mayHave, underDeadman
+use cluster/ticket-loss: dependencies, dependents, mayHave, mayRunWithoutTicket, underDeadman, withoutTicket
 
 /// A CIB with its options, and the index and the meta-attributes of each primitive.
 type Outline = { cib: Cib, options: Options, entries: map<text, int>, meta: map<text, map<text, Value>> }
@@ -85,6 +85,25 @@ fn fallbackSteps(input: PlanInput): map<int, Step> {
     addStep(steps, FenceNode(host: h, action: outline.options.fenceAction), others)
   }
   return steps
+}
+
+/// Whether a lost ticket still needs a probe, a stop, a demotion or a fencing. A resource that is frozen or unmanaged, or whose stop
+/// has failed without fencing, needs none.
+fn isVacating(input: PlanInput): bool = attempt(actsForTicket(input)) ?? false
+
+fn actsForTicket(input: PlanInput): bool {
+  if withoutTicket(input.cluster.cib) == {} { return false }
+  let cib = withHiddenRoles(input.cluster.cib, input.cluster.hosts, input.roles ?? {})
+  if not mayRunWithoutTicket(cib) { return false }
+  let outline = outlineOf(cib)
+  let lost = lostWithTickets(cib)
+  return
+    exists h in indices(cib.nodes):
+      mustBeFenced(outline, input, h)
+        or isOnline(cib.nodes[h])
+          and exists one in lost:
+            probesDue(outline, cib.nodes[h], one with { task: taskDemote }) != []
+              or exists history in holders(outline, cib.nodes[h], one): not hasFailedStop(history)
 }
 
 fn addStep(inout steps: map<int, Step>, command: StepCommand, after: set<int>) {

@@ -32,7 +32,7 @@ fencing_topology n1: ipmi n2: ipmi pdu\nrsc_ticket k t: db loss-policy=fence\npr
   ],
 ])('%s', (_, more, seconds) => {
   const { margins, findings } = check(more)
-  expect(margins[0]?.terms.slice(0, -1).map(one => one.ms / 1000)).toEqual([50, ...seconds])
+  expect(margins[0]?.terms.slice(0, -1).map(one => one.ms / 1000)).toEqual([7, 50, ...seconds])
   expect(findings).toEqual([])
 })
 
@@ -44,8 +44,8 @@ test('a CIB without nodes approves nothing', () => {
 })
 
 test('the smallest value passes, and a second less does not', () => {
-  expect(check('rsc_ticket k t: fs', 143).findings).toEqual([])
-  expect(check('rsc_ticket k t: fs', 142).findings[0]?.hint).toContain('acquire-after = 143')
+  expect(check('rsc_ticket k t: fs', 150).findings).toEqual([])
+  expect(check('rsc_ticket k t: fs', 149).findings[0]?.hint).toContain('acquire-after = 150')
 })
 
 test.each([
@@ -62,7 +62,7 @@ test('notifications count after the action in progress, around a failed demote a
   const { margins } = check(
     'ms m db meta notify=true\nop_defaults timeout=7s\nrsc_ticket k t: m:Master loss-policy=demote',
   )
-  expect(margins[0]?.terms.map(one => one.ms / 1000)).toEqual([50, 7, 7, 15, 7, 7, 40, 7, 60, 4.041])
+  expect(margins[0]?.terms.map(one => one.ms / 1000)).toEqual([7, 50, 7, 7, 15, 7, 7, 40, 7, 60, 4.182])
 })
 
 const deadMan = 'clone c fs\nrsc_ticket k t: c loss-policy=fence'

@@ -1,3 +1,5 @@
+import { longestTicketWait } from '../../../gen/cluster/controller/overdue-plans.ts'
+import { renewalDelay } from '../../../gen/cluster/controller/plan-digests.ts'
 import { withoutFencing } from '../../../gen/cluster/planner/dead-man.ts'
 import { type Action, promoted, topOf, type Work_ } from '../../../gen/policy/state.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
@@ -40,7 +42,7 @@ export function stopTimes(input: PolicyInput): (ticket: string) => StopTime | un
     const dependents = dependentsOf(decision.work, ticket)
     if (dependents.length === 0) return undefined
     const time = stopTime(decision, dependents, fenceTimes(decision, site))
-    const terms = [...beforeTransition(decision), ...time.terms].filter(one => one.ms > 0)
+    const terms = [slowPlans(decision), ...beforeTransition(decision), ...time.terms].filter(one => one.ms > 0)
     const unfenceable = unfenceableNodes(decision, site)
     if (unfenceable.length === 0) return { ...time, terms, unfenceable }
     const stopping = decideOn({ ...input, cib: withoutFencing(cib) })
@@ -52,6 +54,12 @@ export function stopTimes(input: PolicyInput): (ticket: string) => StopTime | un
     const instead = stops.terms.map(one => ({ ...one, what: `${one.what}, since the fencing fails` }))
     return { ...stops, terms: [...terms, ...instead], unfenceable }
   }
+}
+
+/** Each member may wait for its plans in turn. If only some abandon theirs, the members form a new ring. */
+function slowPlans({ work }: Decision): Term {
+  const members = work.hosts.items.filter(one => one.reach === 'Member').length
+  return { what: 'plans that are slow or hang', ms: members * longestTicketWait + (members > 1 ? renewalDelay : 0) }
 }
 
 /** A primitive, and the action after which it no longer needs the ticket. */

@@ -20,11 +20,10 @@ import { sleep } from '../../runtime/host/timer.ts'
 import { type Live, startLive } from '../../runtime/node/live.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
-import { givingUp, recordHalt, takeHaltRecord } from '../../runtime/resources/halt-record.ts'
+import { recordHalt, takeHaltRecord } from '../../runtime/resources/halt-record.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
 import { planLimitsOf } from '../../runtime/resources/planning/limits.ts'
 import { checkPlanCost } from '../../runtime/resources/planning/plan-cost.ts'
-import { type Planner, realPlanner } from '../../runtime/resources/planning/planner.ts'
 import type { WatchdogDevice } from '../../runtime/resources/watchdog/device.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
@@ -185,8 +184,8 @@ async function runConfigured(setup: Setup, node: Node, resources: boolean): Prom
     )
   protectFromLoad(conf.system, log)
   try {
-    const planner = resources ? await afterHalt(setup, log) : realPlanner
-    const live = await startLive({ ...(await liveOptions(setup, node, resources, log)), planner })
+    const afterHalt = resources && (await waitAfterHalt(setup, log))
+    const live = await startLive({ ...(await liveOptions(setup, node, resources, log)), afterHalt })
     const ended = live.ended.then(async how => {
       if (how === 'halted' && resources) await recordHalt(setup.folder, realSystem)
       return how
@@ -205,10 +204,10 @@ async function runConfigured(setup: Setup, node: Node, resources: boolean): Prom
 /** This allows for a new ring and the start of a fencing, and is less than the 90 s for which systemd waits. */
 const absenceMs = 60_000
 
-/** After a halt, stays away so that the others can fence this node. Returns the planner with which it then runs. */
-async function afterHalt({ folder, members }: Setup, log: Log): Promise<Planner> {
+/** After a halt, stays away so that the others can fence this node. Returns whether there was one. */
+async function waitAfterHalt({ folder, members }: Setup, log: Log): Promise<boolean> {
   const since = takeHaltRecord(folder, realSystem)
-  if (since === undefined) return realPlanner
+  if (since === undefined) return false
   if (members.length > 1 && since < absenceMs) {
     const left = `${Math.ceil((absenceMs - since) / 1000)} s`
     log(
@@ -218,7 +217,7 @@ async function afterHalt({ folder, members }: Setup, log: Log): Promise<Planner>
     )
     await sleep(absenceMs - since)
   }
-  return givingUp(realPlanner, realSystem.clock)
+  return true
 }
 
 async function liveOptions(

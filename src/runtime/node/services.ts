@@ -22,7 +22,7 @@ import { withTools } from '../pacemaker-tools/service.ts'
 import type { Member } from '../resources/cluster.ts'
 import { whyNotRenamed } from '../resources/introductions.ts'
 import { resourceMetrics } from '../resources/metrics.ts'
-import { deliveryService } from '../resources/planning/deliveries.ts'
+import { type DeliveryOptions, deliveryService } from '../resources/planning/deliveries.ts'
 import { whyNotUnlisted } from '../resources/remote/nodes.ts'
 import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
 import type { WatchdogDevice } from '../resources/watchdog/device.ts'
@@ -173,7 +173,7 @@ export const ringStatus: NodeService = ({ node, daemon, host, peers }) => {
   return [reporting(daemon.log, { handlerFor, status: () => status(host.state()) })]
 }
 
-export interface ResourceOptions extends ResourceServiceOptions {
+export interface ResourceOptions extends ResourceServiceOptions, Pick<DeliveryOptions, 'afterHalt'> {
   /** All nodes of the ring, by their names in the CIB. Without them, the node runs no resources. */
   readonly members?: readonly Member[]
 }
@@ -188,7 +188,7 @@ export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers, d
     controller,
     peers,
     reporting(daemon.log, resourceMetrics(host)),
-    deliveryService(host, daemon, options.planner),
+    deliveryService(host, daemon, options),
   ]
 }
 

@@ -3,11 +3,9 @@
  * hold up their transitions again and again, and never be fenced. So it leaves a record for its successor.
  */
 import path from 'node:path'
-import { longestStall } from '../../../gen/totem/delivery-queue.ts'
 import type { System } from '../daemon/system.ts'
-import { awaitWithTimeout, type Clock } from '../host/clock.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
 import { type FileWork, runInBackground } from '../host/file-work.ts'
-import type { Planner } from './planning/planner.ts'
 
 type Machine = Pick<System, 'files' | 'clock' | 'bootId'>
 
@@ -35,25 +33,5 @@ export function takeHaltRecord(folder: string, { files, clock, bootId }: Machine
     return boot === bootId() && at <= clock.now() ? clock.now() - at : undefined
   } catch {
     return undefined
-  }
-}
-
-/**
- * For a node that no member has fenced after its halt. A plan that hangs again counts as failed, and so do all costly ones until it ends.
- * The node then stops what it must without a plan, and takes changes of the CIB.
- */
-export function givingUp(planner: Planner, clock: Clock): Planner {
-  const limit = longestStall / 2
-  let overdue = 0
-  return {
-    within: planner.within,
-    inThread: async call => {
-      const running = overdue > 0 ? undefined : planner.inThread(call).then(result => ({ result }))
-      const done = running && (await awaitWithTimeout(clock, limit, running))
-      if (done) return done.result
-      if (running) overdue++
-      void running?.catch(() => undefined).then(() => overdue--)
-      throw new Error(`a plan has not ended in ${limit / 1000} s`)
-    },
   }
 }

@@ -61,6 +61,10 @@ export function plannerOf(world: World, process: Process, clock: Clock): Planner
   return {
     within: (_, { compute }) =>
       kinds.some(kind => faultOn(world, process.machine, kind)) ? undefined : { result: compute() },
-    inThread: ({ compute }) => delayed(world, process, clock, kinds).then(compute),
+    inThread: async ({ compute }, signal) => {
+      await delayed(world, process, clock, kinds)
+      signal?.throwIfAborted()
+      return compute()
+    },
   }
 }

@@ -35,13 +35,13 @@ export function withPlanErrors(world: World, machine: Machine, spec: (name: stri
   return name => (name === controller.name ? faulty : spec(name))
 }
 
-/** Returns a test of whether a planted error explains that a machine's plan has failed, or differs from another member's. */
+/** Returns a test of whether a planted error or delay explains that a machine's plan has failed, or differs from another member's. */
 export function plantedErrors(world: World): (machine: Machine, signal: 'PlanFailed' | 'PlansDiffer') => boolean {
   const failedOn = new Set<string>()
   return (machine, signal) => {
     const ring = `${world.sites.indexOf(machine.site as Site)} ${key(controllerAt(machine)?.ring ?? null)}`
     if (signal === 'PlansDiffer') return failedOn.has(ring)
     failedOn.add(ring)
-    return faultOn(world, machine, 'plan-throws') !== undefined
+    return (['plan-throws', 'plan-slow', 'plan-hangs'] as const).some(kind => faultOn(world, machine, kind))
   }
 }

@@ -1,37 +1,53 @@
+import { isVacating } from '../../../../gen/cluster/planner/fallback.ts'
+import type { PlanInput } from '../../../../gen/cluster/planner.ts'
 import type { DeliveriesStalled } from '../../../../gen/totem/delivery-queue.ts'
 import type { TotempgState } from '../../../../gen/totem/totempg.ts'
 import { type CostlyCall, withDelegate } from '../../../core/delegation.ts'
-import { Breach } from '../../../core/machine.ts'
+import { Breach, type Named } from '../../../core/machine.ts'
 import type { NodeStep } from '../../../core/stack.ts'
 import { rec, same } from '../../../core/value.ts'
-import type { Assembly } from '../../daemon/daemon.ts'
+import type { Assembly, ServedHost } from '../../daemon/daemon.ts'
 import type { Service } from '../../daemon/service.ts'
-import type { Host } from '../../host/host.ts'
 import { planLimitsOf } from './limits.ts'
 import { type Planner, realPlanner } from './planner.ts'
 
 /** A call that a thread has taken over. `outcome` returns its result, or throws its error. */
 interface Delegated {
   readonly call: CostlyCall<unknown>
+  readonly abort: AbortController
   outcome?: () => unknown
 }
 
+export interface DeliveryOptions {
+  readonly planner?: Planner | undefined
+  /** The previous daemon has halted, and no member has fenced this node for that. */
+  readonly afterHalt?: boolean | undefined
+}
+
 /** Abandons a step. Steps are pure, so it can be repeated. */
-class Postponed extends Error {}
+class Postponed extends Error {
+  readonly call: CostlyCall<unknown>
+  constructor(call: CostlyCall<unknown>) {
+    super()
+    this.call = call
+  }
+}
 
 /** Events that arrive within this time count as equally old. */
 const ageStepMs = 100
+const planning = 'cluster/planner.planTransition'
 const maxBatch = 1024
 const slowPlanMs = 2000
 
 /**
  * Empties the queue of `spec/totem/delivery-queue.mu`. A step whose plan is not quickly computed is abandoned, and is taken again when
- * another thread has that plan. Meanwhile the host takes all other inputs.
+ * another thread has that plan. Meanwhile the host takes all other inputs, and `spec/cluster/controller/overdue-plans.mu` may
+ * end the wait.
  */
 export function deliveryService(
-  host: Host,
+  host: ServedHost,
   { system: { clock }, log }: Pick<Assembly, 'system' | 'log'>,
-  planner: Planner = realPlanner,
+  { planner = realPlanner, afterHalt = false }: DeliveryOptions,
 ): Service {
   const totempg = host.node.stack.machines.findIndex(one => one.name === 'Totempg')
   const delegated = new Set<Delegated>()
@@ -71,6 +87,7 @@ export function deliveryService(
   function attempt(step: () => NodeStep, count: number): NodeStep | undefined {
     const used: Delegated[] = []
     let spent = 0
+    let planError: string | undefined
 
     function resultOf<T>(call: CostlyCall<T>): T {
       const known = [...delegated].find(one => one.call.name === call.name && same(one.call.argument, call.argument))
@@ -82,12 +99,22 @@ export function deliveryService(
       const done = known || left < 1 ? undefined : planner.within(left, call)
       spent += clock.now() - began
       if (done) return done.result
-      if (!known) void delegate({ call })
-      throw new Postponed()
+      if (!known) void delegate({ call, abort: new AbortController() })
+      throw new Postponed(call)
+    }
+
+    function observedResultOf<T>(call: CostlyCall<T>): T {
+      try {
+        return resultOf(call)
+      } catch (error) {
+        if (call.name === planning) planError = String(error)
+        throw error
+      }
     }
 
     try {
-      const result = withDelegate(resultOf, step)
+      const result = withDelegate(observedResultOf, step)
+      if (planError !== undefined) host.witness?.planFailed(planError)
       for (const one of used) delegated.delete(one)
       batch = Math.min(maxBatch, 2 * batch)
       return result
@@ -96,22 +123,36 @@ export function deliveryService(
       // The events before the costly one need not wait.
       batch = 1
       if (count > 1) schedule()
-      else phase = 'planning'
+      else awaitPlan(error.call)
       return undefined
     }
+  }
+
+  function awaitPlan({ name, argument }: CostlyCall<unknown>): void {
+    phase = 'planning'
+    const vacating = name === planning && isVacating(argument as PlanInput)
+    host.sendSignal(rec({ kind: 'PlanDelayed', waited: Math.ceil(lag()), vacating, afterHalt }))
+  }
+
+  function abandonPlans(): void {
+    for (const { abort } of delegated) abort.abort()
+    delegated.clear()
+    if (phase === 'planning') phase = 'idle'
+    schedule()
   }
 
   async function delegate(job: Delegated): Promise<void> {
     const began = clock.now()
     delegated.add(job)
     try {
-      const result = await planner.inThread(job.call)
+      const result = await planner.inThread(job.call, job.abort.signal)
       job.outcome = () => result
     } catch (error) {
       job.outcome = () => {
         throw error
       }
     }
+    if (job.abort.signal.aborted) return
     const took = clock.now() - began
     if (phase !== 'closed' && took >= slowPlanMs)
       log(
@@ -119,7 +160,10 @@ export function deliveryService(
         `planning took ${(took / 1000).toFixed(1)} s, for which the ring's messages had to wait`,
         'warning',
       )
-    if (phase === 'planning') phase = 'idle'
+    if (phase === 'planning') {
+      phase = 'idle'
+      host.sendSignal(rec({ kind: 'PlanArrived' }))
+    }
     schedule()
   }
 
@@ -129,9 +173,13 @@ export function deliveryService(
     throw new Breach('the controller makes no progress', what)
   }
 
+  const handlers: Readonly<Record<string, (signal: Named) => void>> = {
+    DeliveriesStalled: signal => halt(signal as DeliveriesStalled),
+    AbandonPlan: abandonPlans,
+  }
   return {
     observe,
-    handlerFor: kind => (kind === 'DeliveriesStalled' ? signal => halt(signal as DeliveriesStalled) : undefined),
+    handlerFor: kind => handlers[kind],
     status: () => (lag() >= slowPlanMs ? { controllerLag: Math.round(lag()) } : undefined),
     metrics: () =>
       '# HELP muster_controller_lag_seconds How long the oldest message of the ring has waited for a plan.\n' +

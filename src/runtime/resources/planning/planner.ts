@@ -16,7 +16,8 @@ import { transfer } from './transfer.ts'
 export interface Planner {
   /** Computes on this thread, and gives up after `ms`. */
   readonly within: <T>(ms: number, call: CostlyCall<T>) => { readonly result: T } | undefined
-  readonly inThread: <T>(call: CostlyCall<T>) => Promise<T>
+  /** `signal` ends the thread, and the promise is then rejected. */
+  readonly inThread: <T>(call: CostlyCall<T>, signal?: AbortSignal) => Promise<T>
 }
 
 /** `release` identifies the code of the daemon, which an upgrade may have replaced on disk. */
@@ -53,12 +54,13 @@ function within<T>(ms: number, { compute }: CostlyCall<T>): { readonly result: T
   }
 }
 
-async function inThread<T>({ name, argument, compute }: CostlyCall<T>): Promise<T> {
+async function inThread<T>({ name, argument, compute }: CostlyCall<T>, signal?: AbortSignal): Promise<T> {
   const { read, write } = transfer()
   const pieces: Uint8Array[] = []
   await nextTurn()
   for (const piece of write(List.of(argument))) pieces.push(await nextTurn(piece))
-  const reply = await ask({ name, release: Controller.hash, pieces })
+  const reply = await ask({ name, release: Controller.hash, pieces }, signal)
+  signal?.throwIfAborted()
   // A plan that holds up the token is better than none.
   if (reply.kind === 'unable') return compute()
   if (reply.kind === 'breach') throw new Breach(reply.where, reply.what)
@@ -68,17 +70,19 @@ async function inThread<T>({ name, argument, compute }: CostlyCall<T>): Promise<
   return result?.at(0) as T
 }
 
-async function ask(job: Job): Promise<Reply> {
+async function ask(job: Job, signal: AbortSignal | undefined): Promise<Reply> {
+  let worker: Worker | undefined
   try {
-    const worker = takeIdle() ?? startWorker()
+    worker = takeIdle() ?? startWorker()
     worker.ref()
     worker.postMessage(job)
-    const [reply] = await once(worker, 'message')
+    const [reply] = await once(worker, 'message', { signal })
     worker.unref()
     void takeIdle()?.terminate()
     idle = { worker, timer: setTimeout(() => takeIdle()?.terminate(), idleMs).unref() }
     return reply
   } catch (error) {
+    void worker?.terminate()
     const isTooLarge = (error as NodeJS.ErrnoException).code === 'ERR_WORKER_OUT_OF_MEMORY'
     return isTooLarge ? { kind: 'error', error: new RangeError('the planner ran out of memory') } : { kind: 'unable' }
   }
