@@ -143,6 +143,7 @@ const seen = listOf(
     saveBegan: object({ kind: text }),
     saveFailed: object({ kind: text }),
     unsaved: object({ kind: text }),
+    planError: object({ kind: text, error: text }),
     send: object({ kind: text, message: text, to: listOf(node), 'dropped?': listOf(node) }),
     spawn: object({
       kind: text,

@@ -3,7 +3,7 @@ import type { NodeId } from '../core/machine.ts'
 import { withoutKeys } from './keys.ts'
 
 /** What a node's process really did, noted beside the system call. An event lists the observations since the previous step. */
-export type Observation = Pause | Save | SaveProgress | Send | Spawn | Exit
+export type Observation = Pause | Save | SaveProgress | Send | Spawn | Exit | PlanError
 
 /** The event loop did not turn for this long: the process was stopped, starved or busy. */
 export interface Pause {
@@ -62,6 +62,12 @@ export interface Exit {
   readonly process: number
   /** `null` if a signal ended the process. */
   readonly code: number | null
+}
+
+/** A plan of the event's own step has ended with this error. A replay may lack it, as when the planner ran out of memory. */
+export interface PlanError {
+  readonly kind: 'planError'
+  readonly error: string
 }
 
 /** Identifies the JSON text of a durable state. Keys are left out, because a replay does not have them. */

@@ -48,7 +48,8 @@ export function recordingOf(
   }
 
   function takeSeen(): readonly Observation[] {
-    const seen = pending
+    const planError = witness?.takePlanError()
+    const seen = planError ? [...pending, planError] : pending
     pending = []
     return isSettled?.() === false ? [...seen, { kind: 'unsaved' }] : seen
   }

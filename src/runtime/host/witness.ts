@@ -3,7 +3,7 @@
  * that `muster conform` can compare the two. A report belongs to the save or send whose code is running.
  */
 import type { Named, NodeId } from '../../core/machine.ts'
-import { type FileCall, type Observation, type Spawn, stateChecksum } from '../../trace/observations.ts'
+import { type FileCall, type Observation, type PlanError, type Spawn, stateChecksum } from '../../trace/observations.ts'
 
 let saving: { readonly kind: 'save'; readonly calls: FileCall[]; state?: string } | undefined
 let reached: NodeId[] | undefined
@@ -31,11 +31,13 @@ export function witnessSent(to: NodeId): void {
 /** A stall is noticed if it delays a tick by `shortestPauseMs`. */
 const tickMs = 250
 const shortestPauseMs = 100
+const longestError = 300
 
 /** The observations of one host. It uses the real clock directly, since the host's timers are among the things observed. */
 export class Witness {
   #seen: Observation[] = []
   #processes = 0
+  #planError: PlanError | undefined
   /** Any time after this, until the next tick, belongs to a pause that is yet to be noted. */
   #expectedAt = performance.now() + tickMs
   readonly #ticker = setInterval(() => {
@@ -95,6 +97,17 @@ export class Witness {
     const process = this.#processes++
     this.#seen.push({ kind: 'spawn', process, ...spawn })
     return code => void this.#seen.push({ kind: 'exit', process, code })
+  }
+
+  /** To be called after a step has been computed, and before it is recorded. */
+  planFailed(error: string): void {
+    this.#planError = { kind: 'planError', error: error.slice(0, longestError) }
+  }
+
+  takePlanError(): PlanError | undefined {
+    const taken = this.#planError
+    this.#planError = undefined
+    return taken
   }
 
   close(): void {

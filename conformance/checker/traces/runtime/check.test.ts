@@ -122,6 +122,7 @@ const broken: [Fault['rule'], string, Step[]][] = [
   ['agentTimeout', 'after 500 of 1000 ms', [...started, ends(timedOut, 1, 500)]],
   ['agentTimeout', 'did not time out', [...started, { time: 3000 }, exits(0, 4000), ends(done, 0, 4000)]],
   ['agentTimeout', 'still runs', [...started, { time: 70_000 }]],
+  ['planned', 'failed with "out of memory"', [{ seen: [{ kind: 'planError', error: 'out of memory' }] }]],
 ]
 
 test.each(broken)('the rule %s reports "%s"', (rule, why, steps) => {
@@ -130,6 +131,12 @@ test.each(broken)('the rule %s reports "%s"', (rule, why, steps) => {
 
 test('every rule has a failing case, except the one that needs the traces of two nodes', () => {
   expect(Object.keys(rules).filter(rule => !broken.some(([one]) => one === rule))).toEqual(['received'])
+})
+
+test('a plan may fail if it does so in the replay too', () => {
+  expect(
+    firstFault([{ seen: [{ kind: 'planError', error: '' }], signals: [{ kind: 'PlanFailed' }] }, {}]),
+  ).toBeUndefined()
 })
 
 const begins: Step = { seen: [{ kind: 'saveBegan' }] }

@@ -5,6 +5,7 @@ import type { Opened } from '../incarnation.ts'
 import { agentRules } from './agents.ts'
 import { fenceRules } from './fence-agents.ts'
 import { outputRules } from './outputs.ts'
+import { planRules } from './plans.ts'
 import { countPause, type Fault, type Moment, type RuleChecker, type Taken, type Tally } from './rules.ts'
 import { timerRules } from './timers.ts'
 
@@ -58,5 +59,10 @@ function checkersOf({ header, node: { stack }, snapshot }: Opened, now: Moment, 
     return (Reflect.get(state, field) as SortedMap<Value, Value> | undefined)?.values ?? []
   }
   const running = valuesOf('Executor', 'running').flatMap(jobs => (jobs as List<Job>).items)
-  return [...ofHost, agentRules(running, now, tally), fenceRules(valuesOf('Fencer', 'attempts').length > 0, tally)]
+  return [
+    planRules(),
+    ...ofHost,
+    agentRules(running, now, tally),
+    fenceRules(valuesOf('Fencer', 'attempts').length > 0, tally),
+  ]
 }

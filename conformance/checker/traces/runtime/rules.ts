@@ -19,6 +19,7 @@ export const rules = {
   agentCalled: 'An agent runs only for a call of the spec, with its action and its resource or target.',
   agentResult: 'Each call gets one result, which is the one that its process gave.',
   agentTimeout: 'A call neither times out early nor outlasts its timeout.',
+  planned: 'A plan fails only if it fails in the replay too.',
 } as const
 
 export interface Fault {
