@@ -6,15 +6,32 @@ import { listText } from '../runtime/tickets/members/status.ts'
 import type { TicketStatus } from '../runtime/tickets/ticket.ts'
 import { type TracesStatus, verdictText } from '../trace/rechecks.ts'
 
-export function printStatus(status: Status | MemberStatus): string {
+/** The fields that a daemon reports only while its controller or its disk holds it up. */
+interface Trouble {
+  /** In milliseconds. */
+  readonly controllerLag?: number
+  readonly diskFailure?: string
+}
+
+export function printStatus(status: (Status | MemberStatus) & Trouble): string {
   const counted = 'satellite' in status ? 'connections' : 'datagrams'
   const rows = [
     ...('tickets' in status ? memberRows(status) : status.satellite ? ownSatelliteRows(status) : nodeRows(status)),
+    ...troubleRows(status),
     ...(status.traces ? traceRows(status.traces) : []),
     ...Object.entries(status.counters).map(([reason, count]) => [`${counted}: ${reason}`, count] as const),
   ]
   const width = Math.max(...rows.map(([name]) => name.length))
   return rows.map(([name, value]) => `${name.padEnd(width)}  ${value}\n`).join('')
+}
+
+function troubleRows({ controllerLag, diskFailure }: Trouble): (readonly [string, string])[] {
+  const seconds = ((controllerLag ?? 0) / 1000).toFixed(1)
+  const lagging = `LAGGING by ${seconds} s behind a plan, so the quorum and the resources shown may be outdated`
+  return [
+    ...(controllerLag === undefined ? [] : [['controller', lagging] as const]),
+    ...(diskFailure === undefined ? [] : [['disk', `FAILING: ${diskFailure}`] as const]),
+  ]
 }
 
 function traceRows({ recordings, gap }: TracesStatus): (readonly [string, string])[] {

@@ -34,6 +34,7 @@ export const crmMon: Tool = defineTool(options, ({ flags, args }, target) => {
       failCounts: 'failCounts' in flags,
       fencing: Number(flags.fencing === undefined ? 1 : flags.fencing || 2),
       events: target.fencings(),
+      failedPlan: target.failedPlan?.() ?? [],
       now: target.now,
     })
   const sections = statusSections(status)

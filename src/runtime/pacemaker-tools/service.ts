@@ -12,6 +12,7 @@ import { byHand } from '../resources/by-hand.ts'
 import type { EditRequest, Refused } from '../resources/cib/editor.ts'
 import { entryIn, nameIn } from '../resources/cluster.ts'
 import { type ResourceContext, seconds } from '../resources/context.ts'
+import { failedPlanNotes } from '../resources/failed-plans.ts'
 import { fenceHistoryOf } from '../resources/fence-history.ts'
 import { machineState } from '../resources/machines.ts'
 import type { Requests, RequestsOptions } from '../resources/requests.ts'
@@ -113,6 +114,7 @@ export function withTools(
         withStatus: () => withStatus(configuration(), node, state()),
         verbatim: ({ status }) => (status ? withStatus(editor.current(), node, state()) : editor.current()),
         fencings: () => fenceHistoryOf(node, state()),
+        failedPlan: () => failedPlanNotes(controller()),
         cluster: () => live(client),
       }
       return runTool(request, request.cib === undefined ? target : fileTarget(request.cib, now))

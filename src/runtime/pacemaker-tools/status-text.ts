@@ -16,6 +16,7 @@ interface TextOptions {
   /** As --fence-history: 0 for none, 1 for failed and pending actions, 2 or 3 for all. */
   readonly fencing: number
   readonly events: readonly FencingEvent[]
+  readonly failedPlan: readonly string[]
   /** Seconds since 1970. */
   readonly now: number
 }
@@ -35,7 +36,12 @@ export function statusText(status: Status, options: TextOptions): string {
     ...fencingSections(options),
   ]
   const shown = sections.flatMap(([heading, items]) => (items.length > 0 ? [section(heading, items)] : []))
-  return [section('Cluster Summary', summary(status, options.now)), ...warnings(status), ...shown].join('\n')
+  const failures = options.failedPlan.map(
+    note => `${' '.repeat(14)}*** Resource management is FAILING ***\n  ${note}\n`,
+  )
+  return [section('Cluster Summary', summary(status, options.now)), ...warnings(status), ...failures, ...shown].join(
+    '\n',
+  )
 }
 
 function summary(status: Status, now: number): readonly Item[] {

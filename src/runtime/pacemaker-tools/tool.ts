@@ -33,6 +33,8 @@ export interface Target {
   readonly verbatim: (wanted: { readonly status: boolean }) => Element
   /** The fencing history, oldest first. It is empty for a file. */
   readonly fencings: () => readonly FencingEvent[]
+  /** Explains a plan that fails. It is absent for a file. */
+  readonly failedPlan?: () => readonly string[]
   /** Throws for a file. */
   readonly cluster: () => LiveCluster
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { printStatus } from '../../report/status-text.ts'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
@@ -17,6 +18,10 @@ async function play(...faults) {
     const note = answer => Object.assign(seen, { answer, at: world.clock.now() })
     if (faults.length === 1) world.clock.at(21_000, () => request(world, first, 'node', change).then(note, note))
     world.clock.at(100_000, () => (seen.metrics = first.processes.get('node').daemon.metrics()))
+    world.clock.at(38_000, async () => {
+      seen.status = printStatus(await request(world, first, 'node', { do: 'status' }))
+      seen.crmMon = (await request(world, first, 'node', { do: 'tool', tool: 'crm_mon', args: ['-1'] })).stdout
+    })
   }
   const { violation } = await runSchedule({ ...trial, observe }, faults, line => {
     if (Number.parseFloat(line) >= 20 && Number.parseFloat(line) < 110) seen.log += `${line}\n`
@@ -46,14 +51,17 @@ test('a failover does not wait for a hung disk', async () => {
 })
 
 test('a slow plan costs no token', async () => {
-  const { log, answer } = await play(during('plan-slow', ['a1', 'a2'], 10))
+  const { log, answer, status } = await play(during('plan-slow', ['a1', 'a2'], 10))
+  expect(status).toMatch(/controller +LAGGING by \d\.\d s/)
   expect(answer.done).toBe(true)
   expect(log).toMatch(/planning took 10.0 s/)
   expect(log).not.toMatch(/formed ring/)
 })
 
-test('a plan that fails shows in the metrics', async () => {
-  expect((await play(during('plan-throws', ['a1', 'a2']))).metrics).toContain('muster_plan_failing 1')
+test('a plan that fails shows in the metrics and in crm_mon', async () => {
+  const { metrics, crmMon } = await play(during('plan-throws', ['a1', 'a2']))
+  expect(metrics).toContain('muster_plan_failing 1')
+  expect(crmMon).toMatch(/is FAILING \*+\n  The plan has failed on this node/)
 })
 
 test('a node whose plan hangs halts after a minute', async () => {
