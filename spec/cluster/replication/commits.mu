@@ -10,7 +10,7 @@
 ///
 /// cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
 
-use cluster/messages: Announce, ClusterRequest, Configuration
+use cluster/messages: Announce, ClusterRequest, Configuration, ringNodesOf
 use cluster/replication/storage: RequestKey, changesConfiguration
 use cluster/revisions: CommitState, Revision, descends, older
 use cluster/versions: commitProtocol
@@ -106,7 +106,7 @@ part of Replicator {
     } else {
       var merged = holders[0] with {
         usedOn: max([one.usedOn for one in holders]),
-        restored: exists one in holders: one.restored
+        restored: exists one in states: one.restored
       }
       for one in states {
         if older(merged.committed, one.committed) { merged.committed := one.committed }
@@ -115,10 +115,12 @@ part of Replicator {
     }
     recordUse()
   }
-  /// A failover must not wait for this save, which is why `restored` exists.
+  /// A failover must not wait for this save, which is why `restored` exists. Only a ring of all nodes clears it: after a crash, a
+  /// ring's number may be below that of an earlier one, on which an absent node has stored a change (see `totem/evs/reservation`).
   routine recordUse() {
     if committing and hasQuorum {
-      storeCommitState(Some(ownCommitState() with { usedOn: synced.seq, restored: false }))
+      let restored = ownCommitState().restored and not ringNodesOf(configuration().cluster) subset replicas
+      storeCommitState(Some(ownCommitState() with { usedOn: synced.seq, restored: restored }))
     }
   }
 

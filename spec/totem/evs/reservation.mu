@@ -6,8 +6,8 @@
 /// its disk only if it has missed many rings, or if a node with a lower id has just returned and is gone again.
 ///
 /// The other members commit at once. One that crashes before it has saved such a jump may continue below that ring, as corosync does
-/// after a power loss. totem/models/lag checks that ids are created within a saved reservation (`SlowDisks`), and that a
-/// node returns without any save (`HungDisks`).
+/// after a power loss. `cluster/replication/commits` allows for that. totem/models/lag checks that ids are created within a saved
+/// reservation (`SlowDisks`), and that a node returns without any save (`HungDisks`).
 
 use totem/saves: AwaitSave, SaveEnded
 
