@@ -4,6 +4,7 @@ use policy/cib: Location, Ticket
 use policy/ocf: taskDemote, taskStop
 use policy/state: promoted, unknown
 use cluster/controller: Controller
+use cluster/controller/overdue-plans: PlanDelayed
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
@@ -12,7 +13,7 @@ use cluster/messages: Cluster, Reconfigured, SubmitRequest, Synchronized
 use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: DaemonExited, Kill, Part, RoomPort, Rooms
+use cluster/models/abstract-ring: DaemonExited, Kill, LoseToken, Part, RoomPort, Rooms
 use cluster/models/cibs: monitored, promotable, promotionTicketed, sized, ticketed, withAddress
 use cluster/models/combined-faults: ClusterGuarantees
 use cluster/models/world: Command, Console, Die, FragileDisk, OperatorRequest, Trials
@@ -102,6 +103,24 @@ model PlanFailsOnOne of PlanFails {
   sometimes waits: 1.unableToPlan == { 2 } and not 1.planFailed
   always eventually resumes: 2.planFailed or 1.idle and 2.idle
   expect holds, distinct 9_042
+}
+
+/// One member abandons a plan, and may have to act before it tries another. Nothing is disturbed, and all members plan again.
+model PlanAbandonedOnOne of ClusterGuarantees {
+  nodes members: 2 of Spoilt {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: sized(2), survivesFailedPlans: true, comparesPlans: true }
+  }
+  nodes room: 1 of Rooms
+  world {
+    operator PlanDelayed(waited in { 0s }, vacating in { true }, afterHalt in { false }) at { 2 } <= 1
+    operator LoseToken(node in { 1 }) at room <= 1
+  }
+  monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption
+  always undisturbed: 1.Trials.active
+  sometimes waits: 1.unableToPlan == { 2 }
+  always eventually resumes: 1.idle and 2.idle
+  expect holds, distinct 4_668
 }
 
 /// A node stops its resource, and leaves cleanly.

@@ -1,8 +1,8 @@
 /// Faults in the handling of a plan that fails.
 
 use cluster/controller: Controller
-use cluster/models/failed-plans: DemotesWithoutPlan, LeaseEndsWithoutPlan, PassiveSiteWithoutPlan, PlanFails,
-  PlanFailsOnOne, QuorumLostWithoutPlan, ShutdownWithoutPlan, StopFailsWithoutPlan
+use cluster/models/failed-plans: DemotesWithoutPlan, LeaseEndsWithoutPlan, PassiveSiteWithoutPlan, PlanAbandonedOnOne,
+  PlanFails, PlanFailsOnOne, QuorumLostWithoutPlan, ShutdownWithoutPlan, StopFailsWithoutPlan
 
 /// An error in the planner ends every daemon, as it did up to 0.5.0.
 mutant PlanErrorHalts of Controller on PlanFails {
@@ -19,6 +19,12 @@ mutant HidesFailedPlan of Controller on PlanFailsOnOne {
 /// The members wait for ever for one that can plan again.
 mutant NeverPlansAgain of Controller on PlanFailsOnOne {
   change `emit Announce(msg: CanPlan(ring, able: true))` to ``
+  caught by resumes
+}
+
+/// Nothing makes the members plan again after an abandoned plan.
+mutant NeverRetriesPlan of Controller on PlanAbandonedOnOne {
+  change `emit Announce(msg: CanPlan(ring, able: self not in unableToPlan))` to ``
   caught by resumes
 }
 
