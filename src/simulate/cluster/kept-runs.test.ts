@@ -1,14 +1,19 @@
 import { expect, test } from 'vitest'
+import { predict } from '../../advise/cib/dry-run/predict.ts'
 import { factsOf } from './cib.ts'
-import { type Run, runSchedule } from './run.ts'
+import { type Run, runSchedule, type Trial } from './run.ts'
 import { shippedSpec } from './spec.ts'
 import { keptRun } from './testing/kept-run.ts'
 
 const spec = await shippedSpec()
 
-async function replay(name: string, schedule: 'drawn' | 'shrunk'): Promise<Run & { log: string }> {
+async function replay(
+  name: string,
+  schedule: 'drawn' | 'shrunk',
+  more: Pick<Trial, 'predict'> = {},
+): Promise<Run & { log: string }> {
   const kept = keptRun(name)
-  const trial = { spec, setup: kept.setup, facts: kept.setup.sites.map(factsOf), seed: kept.seed }
+  const trial = { spec, setup: kept.setup, facts: kept.setup.sites.map(factsOf), seed: kept.seed, ...more }
   const lines: string[] = []
   const run = await runSchedule(trial, kept[schedule], line => lines.push(line))
   return { ...run, log: lines.join('\n') }
@@ -34,4 +39,17 @@ test('the stop that replaces a fencing for a lost ticket does not count as needl
   const { violation, log } = await replay('stop-instead-of-fencing', 'shrunk')
   expect(violation).toBeUndefined()
   expect(log).toContain('decided to stop shop on a3: it needs ticket shop')
+})
+
+test('a dry run names the restart of a resource that moves afterwards', async () => {
+  const { violation, log } = await replay('restart-before-move', 'shrunk', { predict })
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/replace move db.*the dry run predicts.*a3: \[web is active.*a1: \[web is active/s)
+})
+
+test('a deleted instance that only the gate remembers is not expected to stop', async () => {
+  const { violation, log } = await replay('deleted-while-remembered', 'shrunk', { predict })
+  expect(violation).toBeUndefined()
+  expect(log).toContain('a1: [db is active')
+  expect(log).not.toContain('a1: [db is no longer active')
 })
