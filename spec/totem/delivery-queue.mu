@@ -18,7 +18,7 @@ type RingEvent =
 
 /// From the runtime: pass on this many events, of which the first has `waited` so long.
 signal TakeDeliveries(count: int, waited: duration)
-/// Internal: each event is passed on after all consequences of the previous one.
+/// Internal: this event is passed on after all consequences of the previous one.
 signal Dequeued(event: RingEvent)
 /// From a machine above: until the queue advances, show it each waiting payload that is not fragmented, with `PayloadQueued`.
 signal LookAhead
@@ -58,11 +58,20 @@ part of Totempg {
   on TakeDeliveries(count, waited) {
     when undelivered != [] else "the queue is empty"
     looksAhead := false
-    for event in take(undelivered, count) {
-      undeliveredBytes := undeliveredBytes - bytesOf(event)
-      emit Dequeued(event)
-    }
+    let taken = take(undelivered, count)
     undelivered := drop(undelivered, count)
+    undeliveredBytes := if undelivered == [] then 0 else undeliveredBytes - sum(bytesOf(event) for event in taken)
+    // Outside a synchronisation, no consequence of a message changes how the next one is unpacked. That saves a step for each.
+    var isDirect = not synchronising
+    for event in taken {
+      match event {
+        MessageEvent(message) where isDirect => passMessage(message)
+        _ => {
+          isDirect := false
+          emit Dequeued(event)
+        }
+      }
+    }
     if undelivered == [] {
       cancel deliveryStall
     } else {
