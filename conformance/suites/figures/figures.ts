@@ -31,9 +31,11 @@ const withoutPacemaker: readonly Row[] = [large, costlyPlan, throughput]
  */
 export async function benchBesidePacemaker(line: (what: string, value: string) => void): Promise<void> {
   const { MUSTER_STACKS, MUSTER_BASELINE } = process.env
-  const stacks = [withoutTrace(), ...(MUSTER_BASELINE ? [muster('baseline', MUSTER_BASELINE)] : []), pacemaker]
+  const others = [...(MUSTER_BASELINE ? [muster('baseline', MUSTER_BASELINE)] : []), pacemaker]
   for (const name of selected(Object.keys(rows))) {
     const row = rows[name] as Row
+    // A fast machine plans every CIB that is accepted within a few seconds. Without its optimising compiler, it is like a slow one.
+    const stacks = [withoutTrace(row === costlyPlan ? ['--no-opt'] : []), ...others]
     const names = MUSTER_STACKS?.split(',') ?? [
       'muster',
       'baseline',
@@ -69,9 +71,9 @@ async function measure(stack: Stack, row: Row, report: Report): Promise<void> {
 }
 
 /** Muster as installed. MUSTER_NODE_FLAGS go to Node, such as `--cpu-prof`; MUSTER_FLAGS go to the daemon, such as `--trace`. */
-function withoutTrace(): Stack {
+function withoutTrace(nodeFlags: readonly string[]): Stack {
   const flags = (name: string): string[] => process.env[name]?.split(' ') ?? []
-  const cli = [process.execPath, ...flags('MUSTER_NODE_FLAGS'), mainProgram]
+  const cli = [process.execPath, ...nodeFlags, ...flags('MUSTER_NODE_FLAGS'), mainProgram]
   const files = ['--config', '/etc/corosync/corosync.conf', '--state', '/var/lib/muster', '--cib', firstCib]
   return {
     ...muster('muster', packageRoot()),
