@@ -19,6 +19,10 @@ part of Controller {
     /// The members that have reported on this ring that they cannot plan.
     unableToPlan: set<Node> = {}
   }
+  state in Acting {
+    /// The steps are the fallback's. Like the probes for a migration, they belong to no graph, but they settle no doubt.
+    followsFallback: bool = false
+  }
 
   fn lacksPlan(): bool = planFailed or unableToPlan != {}
 

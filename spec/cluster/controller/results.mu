@@ -32,7 +32,7 @@ part of Controller {
         noteDate(from, job, ending)
         let command: StepCommand = RunOperation(host: h, job: job)
         let mine = get(index.flying, command) ?? {}
-        let reprobe = exists id in mine: isReprobe(steps[id])
+        let reprobe = not followsFallback and exists id in mine: isReprobe(steps[id])
         // Where the agent is missing, each such probe fails alike. Another transition would only repeat it. The scheduler also repeats a
         // failed probe with `on-fail=ignore` in every transition.
         let isKnownFailure =

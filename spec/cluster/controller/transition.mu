@@ -237,6 +237,7 @@ part of Controller {
 
   routine beginSteps(planned: map<int, Step>, isFallback: bool) {
     sendDigest(planned, isFallback)
+    followsFallback := isFallback
     aborted := false
     restarting := {}
     refusals := []

@@ -81,3 +81,15 @@ test('a site does not halt for a hung plan, since no daemon would be left to sto
   expect(log).not.toMatch(/halted|shop is no longer active/)
   expect(log).toContain('a plan has succeeded again')
 })
+
+test("the fallback's probe on one node leaves a resource that can migrate in doubt on the other", async () => {
+  const migrates = '<meta_attributes id="d"><nvpair id="d-m" name="allow-migrate" value="true"/></meta_attributes>'
+  const sites = kept.setup.sites.map(site => ({
+    ...site,
+    cib: site.cib.replace(/<primitive id="shop".*?>/, `$&${migrates}`),
+  }))
+  const restart: Fault = { at: 16_000, kind: 'sigterm', unit: 'node', on: ['a2'], ms: 5000 }
+  const failing: Fault = { at: 20_000, kind: 'plan-throws', on: ['a1', 'a2'], ms: 10_000 }
+  const { log } = await play([restart, failing, { ...grant, at: 100_000 }], { ...kept.setup, sites })
+  expect(log).toMatch(/a\d: \[shop is active/)
+})
