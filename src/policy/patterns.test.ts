@@ -12,3 +12,14 @@ test('a pattern matches names, can be inverted, and matches nothing if it is inv
 test('a pattern that takes too long is interrupted', () => {
   expect(() => matchPattern('^(a+)+$', [`${'a'.repeat(64)}b`])).toThrow(Intractable)
 })
+
+test('a pause of the process does not count against a pattern', () => {
+  let pauses = 1
+  const name = {
+    toString: () => {
+      if (pauses-- > 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
+      return 'web'
+    },
+  }
+  expect(matchPattern('.*', [name as string])).toEqual([true])
+})

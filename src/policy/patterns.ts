@@ -16,19 +16,26 @@ export function matchPattern(pattern: string, names: readonly string[]): readonl
   } catch {
     return names.map(() => false)
   }
+  // The limit is on the wall clock, so a process that was paused or starved tries again.
+  const before = process.cpuUsage()
+  for (let tries = 0; tries < 2 || process.cpuUsage(before).user < 1000 * timeLimitMs; tries++) {
+    const fits = matchInTime(expression, names)
+    if (fits) return fits.map(one => one !== inverted)
+  }
+  throw new Intractable(
+    `the rsc-pattern ${JSON.stringify(pattern.slice(0, 80))} takes too long to match these resource names`,
+  )
+}
+
+function matchInTime(expression: RegExp, names: readonly string[]): boolean[] | undefined {
   try {
     // Only code in a VM context can be interrupted by a timeout.
-    const fits = runInNewContext(
-      'names.map(name => expression.test(name))',
-      { names, expression },
-      { timeout: timeLimitMs },
-    )
-    return [...(fits as boolean[])].map(one => one !== inverted)
+    return [
+      ...runInNewContext('names.map(name => expression.test(name))', { names, expression }, { timeout: timeLimitMs }),
+    ]
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
-    throw new Intractable(
-      `the rsc-pattern ${JSON.stringify(pattern.slice(0, 80))} takes too long to match these resource names`,
-    )
+    return undefined
   }
 }
 
