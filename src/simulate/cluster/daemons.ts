@@ -20,7 +20,7 @@ import { controllerMachines, controllerParentMachines } from '../../spec-loader/
 import { agentsOf } from './agents.ts'
 import { doubt, forgetDefinition } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
-import { plannerOf } from './delays.ts'
+import { hasDelayedPlan, mustAbandonPlans, plannerOf } from './delays.ts'
 import { withSeededKey } from './foreign-state.ts'
 import { withPlanErrors } from './plan-errors.ts'
 import { fileAt, registryHosts } from './registry-files.ts'
@@ -130,16 +130,15 @@ async function runDaemon(world: World, machine: Machine, unit: Unit, start: Star
   world.log(machine.name, `[${unit} exits${error ? `: ${error.message}` : ''}]`)
   // The operator deletes a member's unusable state, as the error advises. A ring node has to recover unaided.
   if (error instanceof StoreError && unit === 'booth') machine.disk.restore(folders.booth, -1)
-  else if (error && !isExcused(world, process, error))
-    violate(world, 'crash', `${unit} on ${machine.name}: ${error.message}`)
+  else if (error && !isExcused(process, error)) violate(world, 'crash', `${unit} on ${machine.name}: ${error.message}`)
   if (error) machine.notBefore[unit] = world.clock.now() + restartDelay
   endProcess(world, process)
 }
 
 /** A daemon cannot start without its disk, and halts if its controller stands still. */
-function isExcused(world: World, { machine, host }: Process, error: Error): boolean {
+function isExcused({ machine, host }: Process, error: Error): boolean {
   if (error.message.startsWith('the controller makes no progress'))
-    return (['plan-hangs', 'plan-slow'] as const).some(kind => faultOn(world, machine, kind))
+    return hasDelayedPlan(machine) && !mustAbandonPlans(machine)
   const isStarting = error instanceof PortError || (error.message.includes('EROFS') && !host?.halted())
   return isStarting || error.message.startsWith('--floating cannot read')
 }

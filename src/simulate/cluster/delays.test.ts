@@ -61,7 +61,7 @@ test('a slow plan costs no token', async () => {
 test('a plan that fails shows in the metrics and in crm_mon', async () => {
   const { metrics, crmMon } = await play(during('plan-throws', ['a1', 'a2']))
   expect(metrics).toContain('muster_plan_failing 1')
-  expect(crmMon).toMatch(/is FAILING \*+\n  The plan has failed on this node/)
+  expect(crmMon).toMatch(/is FAILING \*+\n {2}The plan has failed on this node/)
 })
 
 test('a node whose plan hangs halts after a minute', async () => {

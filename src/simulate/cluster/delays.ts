@@ -1,12 +1,15 @@
 /* The disk and the processors as one simulated process sees them. Both take time. */
 
+import { dependencies } from '../../../gen/cluster/ticket-loss.ts'
+import { fallbackProtocol } from '../../../gen/cluster/versions.ts'
 import type { Clock } from '../../runtime/host/clock.ts'
 import { changeNow } from '../../runtime/host/file-work.ts'
 import type { FileChange, Files } from '../../runtime/host/files.ts'
 import type { Planner } from '../../runtime/resources/planning/planner.ts'
+import { controllerAt } from './daemon-state.ts'
 import { failure } from './disk.ts'
 import type { Kind } from './schedule.ts'
-import { faultOn, type Process, setPower, violate, type World } from './world.ts'
+import { faultOn, type Machine, type Process, setPower, violate, type World } from './world.ts'
 
 const pollMs = 250
 const healthySyncMs = 2
@@ -56,15 +59,31 @@ export function filesOf(world: World, process: Process, clock: Clock): Files {
   }
 }
 
+const delayedPlans = new WeakMap<Process, number>()
+
+/** A plan may outlast the fault that delays it. */
+export function hasDelayedPlan({ processes }: Machine): boolean {
+  return (delayedPlans.get(processes.get('node') as Process) ?? 0) > 0
+}
+
 export function plannerOf(world: World, process: Process, clock: Clock): Planner {
   const kinds = ['plan-slow', 'plan-hangs'] as const
   return {
     within: (_, { compute }) =>
       kinds.some(kind => faultOn(world, process.machine, kind)) ? undefined : { result: compute() },
     inThread: async ({ compute }, signal) => {
+      delayedPlans.set(process, (delayedPlans.get(process) ?? 0) + 1)
       await delayed(world, process, clock, kinds)
+      delayedPlans.set(process, (delayedPlans.get(process) ?? 0) - 1)
       signal?.throwIfAborted()
       return compute()
     },
   }
+}
+
+/** A halt would leave the resources of a ticket active. */
+export function mustAbandonPlans(machine: Machine): boolean {
+  const controller = controllerAt(machine)
+  if (!controller) return false
+  return controller.ringProtocol >= fallbackProtocol && dependencies(controller.replica.cluster.cib).size > 0
 }

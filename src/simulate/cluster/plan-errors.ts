@@ -3,6 +3,7 @@ import { Memo } from '../../core/memo.ts'
 import type { Random } from '../../core/random.ts'
 import { key } from '../../core/value.ts'
 import { controllerAt } from './daemon-state.ts'
+import { hasDelayedPlan } from './delays.ts'
 import type { Fault } from './schedule.ts'
 import { namesIn, type Setup } from './setup.ts'
 import { faultOn, type Machine, type Site, type World } from './world.ts'
@@ -42,6 +43,6 @@ export function plantedErrors(world: World): (machine: Machine, signal: 'PlanFai
     const ring = `${world.sites.indexOf(machine.site as Site)} ${key(controllerAt(machine)?.ring ?? null)}`
     if (signal === 'PlansDiffer') return failedOn.has(ring)
     failedOn.add(ring)
-    return (['plan-throws', 'plan-slow', 'plan-hangs'] as const).some(kind => faultOn(world, machine, kind))
+    return faultOn(world, machine, 'plan-throws') !== undefined || hasDelayedPlan(machine)
   }
 }
