@@ -22,6 +22,7 @@
 /// - `deletions`: remembers how deleted resources have to be stopped.
 /// - `plan-digests`: verifies that all members have the same plan.
 /// - `failed-plans`: survives an error in the planner.
+/// - `overdue-plans`: abandons a plan for which a lost ticket cannot wait.
 /// - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
 /// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
 /// - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
@@ -354,6 +355,8 @@ machine Controller {
   include cluster/controller/plan-digests
 
   include cluster/controller/failed-plans
+
+  include cluster/controller/overdue-plans
 
   include cluster/controller/transition
 }

@@ -13,6 +13,7 @@ import { byHand } from '../resources/by-hand.ts'
 import type { EditRequest, Refused } from '../resources/cib/editor.ts'
 import { entryIn, nameIn } from '../resources/cluster.ts'
 import { type ResourceContext, seconds } from '../resources/context.ts'
+import { failedPlanNotes } from '../resources/failed-plans.ts'
 import { fenceHistoryOf } from '../resources/fence-history.ts'
 import { machineState } from '../resources/machines.ts'
 import type { Requests, RequestsOptions } from '../resources/requests.ts'
@@ -122,6 +123,7 @@ export function withTools(
         verbatim: ({ status }) => (status ? withStatus(editor.current(), node, state()) : editor.current()),
         fencings: () => fenceHistoryOf(node, state()),
         cluster: () => live(client, request.instance ? 'agent' : 'tool'),
+        failedPlan: () => failedPlanNotes(controller()),
       }
       return runTool(request, request.cib === undefined ? target : fileTarget(request.cib, now))
     },

@@ -3,6 +3,7 @@ import { Memo } from '../../core/memo.ts'
 import type { Random } from '../../core/random.ts'
 import { key } from '../../core/value.ts'
 import { controllerAt } from './daemon-state.ts'
+import { hasDelayedPlan } from './delays.ts'
 import type { Fault } from './schedule.ts'
 import { namesIn, type Setup } from './setup.ts'
 import { faultOn, type Machine, type Site, type World } from './world.ts'
@@ -35,13 +36,13 @@ export function withPlanErrors(world: World, machine: Machine, spec: (name: stri
   return name => (name === controller.name ? faulty : spec(name))
 }
 
-/** Returns a test of whether a planted error explains that a machine's plan has failed, or differs from another member's. */
+/** Returns a test of whether a planted error or delay explains that a machine's plan has failed, or differs from another member's. */
 export function plantedErrors(world: World): (machine: Machine, signal: 'PlanFailed' | 'PlansDiffer') => boolean {
   const failedOn = new Set<string>()
   return (machine, signal) => {
     const ring = `${world.sites.indexOf(machine.site as Site)} ${key(controllerAt(machine)?.ring ?? null)}`
     if (signal === 'PlansDiffer') return failedOn.has(ring)
     failedOn.add(ring)
-    return faultOn(world, machine, 'plan-throws') !== undefined
+    return faultOn(world, machine, 'plan-throws') !== undefined || hasDelayedPlan(machine)
   }
 }
