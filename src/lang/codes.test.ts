@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { check } from './check.ts'
 import { codes } from './codes.ts'
+import { lex } from './lexer.ts'
 
 const found = (text: string) => check([{ module: 'x', file: 'x.mu', text }]).diagnostics
 
@@ -16,4 +17,9 @@ describe('every code', () => {
       ).toEqual([])
     },
   )
+})
+
+test('a comment that ends with CR alone is an error, since it would hide the rest of the file', () => {
+  const messages = (end: string) => lex(`// a${end}const a: int = 1${end}`, 'a.mu').diagnostics.map(one => one.message)
+  expect([messages('\r'), messages('\r\n')]).toEqual([[expect.stringContaining('ends with CR')], []])
 })

@@ -56,6 +56,13 @@ export function lex(text: string, file: string): Lexed {
       continue
     }
     if (raw.type === 'comment') {
+      if (/\r\s*\S/.test(raw.text))
+        report(
+          'MU003',
+          { ...span, end: span.start + raw.text.indexOf('\r') },
+          'this line ends with CR alone, so the comment hides the lines after it',
+          'convert the line ends to LF or CRLF',
+        )
       above.push(lexedComment(raw.text, span, { alone: raw.line > lastLine, afterBlank }))
       allComments.push(above.at(-1) as LexedComment)
     } else {
