@@ -1,7 +1,8 @@
+import { defaultOf } from '../lang/defaults.ts'
 import { isRecursive } from '../lang/interpret/walk.ts'
 import type { TFn, THandler, TMachine, TRoutine } from '../lang/typed.ts'
 import { calling } from './code.ts'
-import { position } from './expr.ts'
+import { emitExpr, position } from './expr.ts'
 import { Body, type File } from './file.ts'
 import { block, bracketed, type Doc, hard } from './layout.ts'
 import { capital } from './names.ts'
@@ -30,7 +31,11 @@ export function documented(doc: readonly Doc[], declaration: Doc): Doc {
 export function emitFn(fn: TFn, file: File, names: MachineNames | undefined, machine: TMachine | undefined): Doc {
   const body = new Body(file, machine)
   const needs = file.context.needs(fn)
-  const own = fn.params.map((param): Doc => [body.local(param), file.typed(`: ${typeText(file, param.type)}`)])
+  const own = fn.params.map((param): Doc => {
+    const fallback = defaultOf(param)
+    const value = fallback ? [' = ', emitExpr(fallback, body).doc] : ''
+    return [body.local(param), file.typed(`: ${typeText(file, param.type)}`), value]
+  })
   const inner = 'expr' in fn.body ? emitReturn(fn.body.expr, body) : emitBlock(fn.body.block, body, 'fn')
   const counted: Doc[] = isRecursive(fn)
     ? [['return ', calling(file.use('nested'), ['() => ', block(inner)], position(fn)).doc]]

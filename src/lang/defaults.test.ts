@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { generatedFiles } from '../emit/files.ts'
 import { check } from './check.ts'
 
 const checked = (type: string, made: string) =>
@@ -27,4 +28,20 @@ test('the other fields are still required', () => {
 
 test.each(['y: int = "one"', 'y: int = x', 'y: int? = Some(1)'])('`%s` is refused where it is declared', field => {
   expect(errors(field, 'P(x: 1, y: 2)')[0]).toMatch(/^a\.mu /)
+})
+
+test.each(['y: set<Node> = {}', 'y: map<Node, int> = {}', 'y: list<text> = []'])('`%s` is an empty collection', field =>
+  expect(errors(field, 'P(x: 1)')).toEqual([]),
+)
+
+test('a function can gain a parameter without breaking its callers, also in TypeScript', () => {
+  const text = 'fn f(n: int, y: int = 2, z: set<int> = {}): int = n + y + size(z)\n\nfn three(): int = f(1)\n'
+  const { program } = check([{ module: 'a', file: 'a.mu', text }])
+  expect(generatedFiles(program).get('a.ts')).toMatch(/function f\(n: number, y: number = 2, z: .* = .*f\(1, 2, /s)
+})
+
+test('positional arguments skip a field with a default only if there is none to spare', () => {
+  for (const made of ['P(1, "z")', 'P(1, z: "z")', 'P(1, true, "z")'])
+    expect(errors('y: bool = false, z: text', made)).toEqual([])
+  expect(errors('y: bool = false, z: text', 'P(1, y: true)')).toEqual(['b.mu `P` lacks `z`'])
 })

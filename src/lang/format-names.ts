@@ -1,7 +1,7 @@
 import { braces, brackets, commas, type Doc } from './format-doc.ts'
 import type { Trivia } from './format-trivia.ts'
 import { writeNumber, writeText } from './literals.ts'
-import type { Ident, Param, Pattern, TypeExpr } from './tree.ts'
+import type { Fallback, Ident, Param, Pattern, TypeExpr } from './tree.ts'
 
 export function identDoc(trivia: Trivia, name: Ident): Doc {
   return [
@@ -55,8 +55,13 @@ export function typeDoc(trivia: Trivia, type: TypeExpr): Doc {
 
 function paramDoc(trivia: Trivia, param: Param): Doc {
   const name = identDoc(trivia, param.name)
-  return [name, ': ', typeDoc(trivia, param.type), param.fallback ? [' = ', patternDoc(trivia, param.fallback)] : '']
+  return [name, ': ', typeDoc(trivia, param.type), param.fallback ? [' = ', fallbackDoc(trivia, param.fallback)] : '']
 }
+
+function fallbackDoc(trivia: Trivia, fallback: Fallback): Doc {
+  return fallback.kind === 'empty' ? [trivia.before(fallback.span.start), fallback.text] : patternDoc(trivia, fallback)
+}
+
 export function paramsDoc(trivia: Trivia, params: readonly Param[], mode = ''): Doc {
   return brackets(
     '(',

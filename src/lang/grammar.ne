@@ -45,7 +45,10 @@ typeAtom -> any {% d => node(d, { kind: 'named', name: d[0] }) %}
       | word "<" type ("," type):* ">" {% d => node(d, { kind: 'applied', name: d[0], args: list(d[2], d[3]) }) %}
       | rangeEnd ".." rangeEnd {% d => node(d, { kind: 'range', min: d[0].value, max: d[2].value }) %}
       | "{" rfield ("," rfield):* "}" {% d => node(d, { kind: 'fields', fields: list(d[1], d[2]) }) %}
-rfield -> param {% id %} | declaredWord ":" type "=" pattern {% d => node(d, { name: d[0], type: d[2], fallback: d[4] }) %}
+rfield -> param {% id %} | declaredWord ":" type "=" fallback {% d => node(d, { name: d[0], type: d[2], fallback: d[4] }) %}
+fallback -> pattern {% id %}
+      | "{" "}" {% d => node(d, { kind: 'empty', text: '{}' }) %}
+      | "[" "]" {% d => node(d, { kind: 'empty', text: '[]' }) %}
 rangeEnd -> "-":? %number {% d => ({ value: signed(d[0], d[1]), span: spanOf(d) }) %}
 
 simpleDecl -> "epoch" Word ("per" Word):? {% d => documented(d, { kind: 'epoch', name: d[1], per: maybe(d[2], 1) }) %}
@@ -57,7 +60,7 @@ params -> "(" (param ("," param):*):? ")" {% d => ({ list: d[1] ? list(d[1][0], 
 rfields -> "(" (rfield ("," rfield):*):? ")" {% d => ({ list: d[1] ? list(d[1][0], d[1][1]) : none, span: spanOf(d) }) %}
 param -> declaredWord ":" type {% d => node(d, { name: d[0], type: d[2] }) %}
 
-fnDecl -> "fn" word params ":" type fnBody
+fnDecl -> "fn" word rfields ":" type fnBody
         {% d => documented(d, { kind: 'fn', name: d[1], params: d[2].list, result: d[4], body: d[5] }) %}
       | "fn" word "(" "inout" param ("," param):* ")" block
         {% d => documented(d, { kind: 'fn', name: d[1], inout: true, params: list(d[4], d[5]), result: d[4].type, body: d[7] }) %}

@@ -95,9 +95,11 @@ export interface ConstDecl extends Documented {
 export interface Param extends TreeNode {
   readonly name: Ident
   readonly type: TypeExpr
-  /** The default of a record's field. */
-  readonly fallback?: Pattern
+  /** The default of a record's field, or of a function's parameter. */
+  readonly fallback?: Fallback
 }
+
+export type Fallback = Pattern | (TreeNode & { readonly kind: 'empty'; readonly text: '{}' | '[]' })
 
 export type TypeExpr =
   | (TreeNode & { readonly kind: 'named'; readonly name: Ident }) // Node, int, bool, text, duration, float32, Ring …

@@ -62,8 +62,6 @@ export interface Module {
 
 /** The state of the type checker for the whole program. */
 export interface Program {
-  /** Default values, keyed by record field. */
-  readonly defaults: Map<object, TExpr>
   readonly modules: Map<string, Module>
   readonly diagnostics: Diagnostic[]
   readonly machines: Map<string, TMachine>

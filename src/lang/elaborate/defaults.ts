@@ -1,5 +1,7 @@
-import type { Expr, Pattern } from '../tree.ts'
-import { fresh, type Module, type Program, report } from './context.ts'
+import { withDefault } from '../defaults.ts'
+import type { Expr, Fallback, Param } from '../tree.ts'
+import type { TExpr, Type } from '../typed.ts'
+import { fresh, type Module, type Program, report, type Scope } from './context.ts'
 import { exprOf } from './expr.ts'
 
 /** The defaults of the fields of a module's records, messages and signals. They are literals, so they mean the same in every module that leaves the field out. */
@@ -10,17 +12,23 @@ export function fieldDefaults(program: Program, module: Module): void {
     const declared = item.kind !== 'type' ? item.params : item.body.kind === 'fields' ? item.body.fields : []
     const symbol = module.own.get(item.name.text)
     if (symbol?.kind !== 'type' || symbol.shape.kind !== 'record') continue
-    for (const { name, fallback } of declared) {
-      const field = symbol.shape.fields.find(one => one.name === name.text)
-      if (!fallback || !field) continue
-      const literal = literalOf(fallback)
-      if (literal) program.defaults.set(field, exprOf(scope, literal, field.shape, `\`${name.text}\``))
-      else report(scope, 'MU037', fallback.span, 'a default must be a number, a text, `true`, `false` or `None`')
+    for (const param of declared) {
+      const field = symbol.shape.fields.find(one => one.name === param.name.text)
+      if (field) withDefault(field, defaultFor(scope, param, field.shape))
     }
   }
 }
 
-function literalOf(pattern: Pattern): Expr | undefined {
+/** The checked default of a field or parameter, if it declares one. */
+export function defaultFor(scope: Scope, { name, fallback }: Param, type: Type): TExpr | undefined {
+  if (!fallback) return undefined
+  const literal = literalOf(fallback)
+  if (literal) return exprOf(scope, literal, type, `\`${name.text}\``)
+  report(scope, 'MU037', fallback.span, 'a default must be a number, a text, `true`, `false`, `None`, `{}` or `[]`')
+  return undefined
+}
+
+function literalOf(pattern: Fallback): Expr | undefined {
   switch (pattern.kind) {
     case 'numberPattern':
       return { ...pattern, kind: 'number' }
@@ -32,6 +40,10 @@ function literalOf(pattern: Pattern): Expr | undefined {
       return pattern.name.text === 'None' && pattern.fields.length === 0
         ? { kind: 'upper', name: pattern.name, span: pattern.span }
         : undefined
+    case 'empty':
+      return pattern.text === '{}'
+        ? { kind: 'empty', span: pattern.span }
+        : { kind: 'list', items: [], span: pattern.span }
     case 'bindPattern':
       return undefined
   }

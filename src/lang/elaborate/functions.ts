@@ -1,6 +1,8 @@
+import { withDefault } from '../defaults.ts'
 import type { Block, Expr, FnDecl, Ident, Param, RoutineDecl, Stmt } from '../tree.ts'
 import type { TBlock, TFn } from '../typed.ts'
 import { bind, failed, fresh, type MachineScope, report, type Scope } from './context.ts'
+import { defaultFor } from './defaults.ts'
 import { exprOf } from './expr.ts'
 import { resolveType } from './names.ts'
 import { refuseRepeatedNames } from './repeats.ts'
@@ -18,7 +20,8 @@ export function fnSignature(scope: Scope, decl: FnDecl, owner: string | undefine
   const params = decl.params.map((param, i) => {
     const made = bind(inner, slotName(decl, i), resolveType(scope, param.type))
     inner = made.scope
-    return declaredAs({ ...made.local, name: param.name.text }, param.name)
+    const slot = declaredAs({ ...made.local, name: param.name.text }, param.name)
+    return withDefault(slot, defaultFor(fresh(scope), param, slot.type))
   })
   const body = { expr: failed(decl.span) }
   return {

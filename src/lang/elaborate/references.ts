@@ -1,4 +1,5 @@
 import type { EnumShape, RecordShape } from '../../core/shape.ts'
+import { defaultOf, withDefault } from '../defaults.ts'
 import { foreignFunction, foreignValue } from '../hints/names.ts'
 import type { Arg, Expr, Ident } from '../tree.ts'
 import type { Slot, TExpr, TMachine, TTimer, Type } from '../typed.ts'
@@ -148,10 +149,15 @@ function caseNamed(scope: Scope, name: Ident, wanted?: Type): EnumShape | undefi
 }
 
 export function asFields(params: readonly Slot[]): { readonly name: string; readonly shape: Type }[] {
-  return params.map(one => declaredAs({ name: one.name, shape: one.type }, { source: sourceNameOf(one) }))
+  return params.map(one =>
+    withDefault(declaredAs({ name: one.name, shape: one.type }, { source: sourceNameOf(one) }), defaultOf(one)),
+  )
 }
 
-/** Matches positional and named arguments to fields, and returns them in the order of declaration. */
+/**
+ * Matches positional and named arguments to fields, and returns them in the order of declaration. If there are only as many arguments as
+ * required fields, they are for those, wherever the fields with defaults stand.
+ */
 export function argsInOrder(
   scope: Scope,
   name: Ident,
@@ -160,8 +166,12 @@ export function argsInOrder(
   span: Expr['span'],
 ): TExpr[] {
   const given = new Map<string, TExpr>()
+  const required = fields.filter(field => !defaultOf(field))
+  const isMinimal =
+    args.length === required.length &&
+    args.every(arg => arg.kind === 'arg' || required.some(field => isNamed(field, arg.name.text)))
   for (const [i, arg] of args.entries()) {
-    const field = arg.kind === 'arg' ? fields[i] : named(scope, fields, arg.name)
+    const field = arg.kind === 'arg' ? (isMinimal ? required : fields)[i] : named(scope, fields, arg.name)
     const first = field && given.get(field.name)
     if (!field) {
       if (arg.kind === 'arg')
@@ -187,11 +197,10 @@ export function argsInOrder(
       report(scope, 'MU037', arg.span, `\`${field.name}\` is given twice`, firstAt(scope.module.file, first.span))
     else given.set(field.name, exprOf(scope, arg.value, field.shape, `\`${field.name}\``))
   }
-  const { defaults } = scope.program
-  const missing = fields.filter(field => !given.has(field.name) && !defaults.has(field))
+  const missing = required.filter(field => !given.has(field.name))
   if (missing.length > 0 && args.length === given.size)
     report(scope, 'MU037', span, `\`${name.text}\` lacks ${missing.map(one => `\`${one.name}\``).join(', ')}`)
-  return fields.map(field => given.get(field.name) ?? { ...(defaults.get(field) ?? failed(span)), span })
+  return fields.map(field => given.get(field.name) ?? { ...(defaultOf(field) ?? failed(span)), span })
 }
 
 /** Rejects `left(t)` outside handlers and routines, and for a timer whose duration is a range. */
