@@ -24,7 +24,7 @@ const backOffProtocol: int = 8
 /// From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick.
 const timelyExpiryProtocol: int = 8
 
-fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState, demoting: bool): map<int, Step> =
+fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState, demoting: bool = false): map<int, Step> =
   if work.options.noQuorumPolicy == DemoteAll and not demoting then steps else withoutUnsafeRecoveries(steps, work)
 
 /// Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.

@@ -11,7 +11,7 @@ use policy/state: Options
 type NodeMapping as "Seating" = { nodes: list<NodeEntry>, hosts: map<Node, int> }
 
 /// The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
-fn rosterOf(cib: Cib, hosts: map<Node, int>, members: set<Node>, started: bool): Roster =
+fn rosterOf(cib: Cib, hosts: map<Node, int>, members: set<Node>, started: bool = true): Roster =
   Roster(
     quorate: cib.quorate,
     started: started,

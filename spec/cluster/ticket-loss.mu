@@ -179,7 +179,7 @@ fn isIdle(work: SchedulerState, steps: map<int, Step>, t: Ticket): bool {
 ///
 /// In a `gated` ring, a migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a
 /// promoted role. The scheduler sees no conflict with an unpromoted instance, but its pending stop hides its role from `cluster/gate`.
-fn afterOpposites(given: map<int, Step>, cib: Cib, gated: bool): map<int, Step> {
+fn afterOpposites(given: map<int, Step>, cib: Cib, gated: bool = false): map<int, Step> {
   var steps = given
   let tasks = if gated then { taskStart, taskPromote, taskMigrateTo } else { taskStart, taskPromote }
   for o in oppositesIn(cib) {

@@ -12,7 +12,7 @@ type Defect = { name: text, host: int, task: text }
 type ClusterState as "Situation" = {
   cib: Cib,
   // Without quorum settings, the defaults for the nodes of the CIB apply.
-  voting: Voting?,
+  voting: Voting? = None,
   defects: set<Defect>,
   // These fence devices do not respond.
   unresponsive as "silent": set<text>,

@@ -3,10 +3,11 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { generatedFiles } from '../emit/files.ts'
-import { parseAliases, shippedAliases } from '../lang/aliases.ts'
+import { aliased, parseAliases, shippedAliases } from '../lang/aliases.ts'
 import { elaborated } from '../lang/check-parsed.ts'
 import type { TProgram } from '../lang/typed.ts'
 import {
+  closure,
   loadSources,
   loadSpecs,
   modelsOf,
@@ -17,10 +18,12 @@ import {
   shippedFolder,
   withLibrary,
 } from './load.ts'
+import { breaksBetween, signaturesOf } from './testing/signatures.ts'
 
 const archive = path.join(shippedFolder(), 'earlier')
 const last = path.join(archive, readdirSync(archive).sort().at(-1) as string)
-const released: Source[] = JSON.parse(gunzipSync(readFileSync(last)).toString()).sources
+const sourcesIn = (file: string): Source[] => JSON.parse(gunzipSync(readFileSync(file)).toString()).sources
+const released = sourcesIn(last)
 const minutes = 180_000
 /** Parts of version 3 of the controllers' protocol that have no counterpart in version 4 (src/docs/reference/modules.md). */
 const withdrawn: Readonly<Record<string, readonly string[]>> = {
@@ -94,6 +97,32 @@ test('every export and model of the last release still exists', { timeout: minut
   expect([...modelsOf(program).keys()].filter(name => !models.has(name))).toEqual([])
 })
 
+/** The builds of 0.1.0 are older. Their signatures had changed by the next release, as src/docs/reference/modules.md says. */
+const sinceLibrary = readdirSync(archive).filter(file => file >= '2026-12-27')
+
+test.each(sinceLibrary)('the library keeps the signatures of %s', { timeout: minutes }, async file => {
+  const { modules } = shippedAliases()
+  const library = new Set([...modules.keys(), ...modules.values()])
+  const sources = sourcesIn(path.join(archive, file))
+  const roots = sources.filter(one => library.has(one.module))
+  const before = (await loadSources(closure(sources, roots))).program as TProgram
+  const shipped = (await loadSpecs(shippedFolder())).program as TProgram
+  const now = new Map([...shipped.modules].map(([name, module]) => [name, signaturesOf(module)]))
+  const declared = (module: string, name: string) => {
+    const forwarded = shipped.modules.get(module)?.uses.find(use => use.exported && use.names.includes(name))
+    return now.get(module)?.get(name) ?? (forwarded && declared(forwarded.module, name))
+  }
+  const compared = roots.flatMap(({ module }) =>
+    [...signaturesOf(before.modules.get(module))].map(([name, signature]) => {
+      const alias = aliased({ module, name })
+      const successor = declared(module, name) ?? declared(alias.module, alias.name)
+      return (successor ? breaksBetween(signature, successor) : ['is gone']).map(text => `${module}: ${name} ${text}`)
+    }),
+  )
+  expect(compared.length).toBeGreaterThan(1000)
+  expect(compared.flat()).toEqual([])
+})
+
 test('the shipped specs use no alias and no serialised name, and hide no alias', { timeout: minutes }, async () => {
   const parsed = await Promise.all(readSources(shippedFolder()).map(parsedSource))
   const offered = new Map(
@@ -105,12 +134,12 @@ test('the shipped specs use no alias and no serialised name, and hide no alias',
       ],
     ]),
   )
-  const aliased = parsed.flatMap(({ file, tree }) =>
+  const usingAlias = parsed.flatMap(({ file, tree }) =>
     (tree?.uses ?? [])
       .filter(use => !use.names.every(name => offered.get(use.module.text)?.includes(name.text)))
       .map(use => `${file}:${use.span.line}`),
   )
-  expect(aliased).toEqual([])
+  expect(usingAlias).toEqual([])
   expect(elaborated(parsed).references.map(one => `${one.file}:${one.span.line}: write ${one.source}`)).toEqual([])
   const hidden = [...shippedAliases().names].flatMap(([module, names]) =>
     [...names.keys()].filter(name => offered.get(module)?.includes(name)),

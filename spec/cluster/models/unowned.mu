@@ -1,6 +1,6 @@
 /// A site in which `web` needs the ticket `shop`, and `replica` may run only while the site does not own it.
 
-use policy/ocf: exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop
+use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop
 use policy/state: unknown
 use cluster/properties: SoundPlans
 use cluster/controller: Controller
@@ -27,6 +27,10 @@ fn withOpposite(given: Cluster, name: text): Cluster {
 
 /// A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
 machine TwoAgents {
+  config {
+    /// The probe of `web` fails while the replica runs.
+    probeFails: bool = false
+  }
   durable {
     services: set<text> = {}
   }
@@ -39,7 +43,9 @@ machine TwoAgents {
   on takes(job) { finish(job) }
   routine finish(job: Job) {
     if job.task == taskStop { services := services - { job.name } }
-    let code = if job.task != taskMonitor or job.name in services then exitOk else exitNotRunning
+    let fails = config.probeFails and job.name == "web" and "replica" in services
+    let code =
+      if job.task != taskMonitor or job.name in services then exitOk else if fails then exitError else exitNotRunning
     emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
   }
 }
