@@ -8,6 +8,8 @@
 ///    the files say meanwhile. A newcomer that claims either is turned away (`rejections`).
 /// 2. Any other id has the name from the members' files with the highest `config_version` (`agreedNames`).
 /// 3. Every CIB is corrected to these names before it is used (`reconciled`).
+/// 4. Release 0.4.2 let the CIB's name of a node differ from the nodelist's, and constraints and fence devices use the former. Such a
+///    node keeps that name for as long as the nodelist's stays as it is (`KeptNames`).
 ///
 /// The first rule rests on the members' memory. After all of them have restarted, a machine that no nodelist has must be off.
 
@@ -18,9 +20,12 @@ use policy/unpack/nodes: isSatellite
 use policy/values: NameValueSet, Value
 
 /// A node of a nodelist. `key` is its name in lower case, and `id` its attribute `#id`. A node is `unnamed` if the file has only its IP
-/// address, which then serves as its name unless the CIB has another for that id.
+/// address, which then serves as its name unless the CIB has another for that id. A node with a kept name counts as `unnamed` too.
 type NodeName = { name: text, key: text, id: Value, unnamed: bool = false, satellite: bool = false }
 type NodeNames = map<Node, NodeName>
+
+/// For each node that keeps its name from the CIB, the nodelist's name that it overrides.
+type KeptNames = map<Node, text>
 
 /// The nodelist of one corosync.conf. `version` is `totem.config_version`.
 type NodelistFile = { version: int, dynamic: bool, names: NodeNames }
@@ -103,6 +108,25 @@ fn agreedNames(witnessed: NodeNames, files: list<NodelistFile>, cib: NodeMapping
 /// The ids to which a nodelist gives another name than the CIB.
 fn misnamed(cib: NodeMapping, names: NodeNames): set<Node> =
   { n for n, one in names & keys(cib.hosts) where not one.unnamed and keyOf(cib.nodes[cib.hosts[n]]) != one.key }
+
+/// The nodes whose entry a correction would rename, although it belongs to their id alone.
+fn renamable(cib: NodeMapping, names: NodeNames): KeptNames {
+  let differing = {
+    n: one.name
+    for n, one in names & keys(cib.hosts)
+    where not one.unnamed and cib.nodes[cib.hosts[n]].name != one.name
+  }
+  if differing == {} { return {} }
+  let places = entriesByNode(cib, names)
+  return { n: name for n, name in differing where get(places, n) == Some(cib.hosts[n]) }
+}
+
+/// Marks the names that yield to those of the CIB.
+fn withKept(names: NodeNames, kept: KeptNames): NodeNames =
+  names + { n: one with { unnamed: true } for n, one in names & keys(kept) where kept[n] == one.name }
+
+/// The names that yield to those of the CIB, as a member has marked them in its file.
+fn keptIn(file: NodelistFile): KeptNames = { n: one.name for n, one in file.names where one.unnamed }
 
 /// The nodes that a reload would rename although they may run resources. Such a reload is refused.
 fn renamedWhileActive(cib: NodeMapping, roster: Roster, before: NodeNames, after: NodeNames): set<Node> =

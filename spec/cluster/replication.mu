@@ -37,8 +37,9 @@ use cluster/versions: oldestProtocol, protocolVersion
 use cluster/replication/commits: CommitStateLoaded, SaveCommitState
 use cluster/replication/storage: CheckSpace, RequestKey
 use cluster/roster: withNodesChanged
+use cluster/identity: KeptNames
 use cluster/provenance: Home
-use cluster/replication/introductions: HomeLoaded, SaveHome
+use cluster/replication/introductions: HomeLoaded, KeptNamesLoaded, SaveHome, SaveKeptNames
 
 /// The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
 /// them.
@@ -65,12 +66,15 @@ machine CibStore {
     stored: Stored? = None
     recordedHome: Home? = None
     recordedCommit: CommitState? = None
+    recordedNames: KeptNames = {}
   }
   on start {
     emit CibLoaded(stored)
     if recordedHome is Some(home) { emit HomeLoaded(home) }
     if recordedCommit is Some(commit) { emit CommitStateLoaded(commit) }
+    if recordedNames != {} { emit KeptNamesLoaded(kept: recordedNames) }
   }
+  on SaveKeptNames(kept) { recordedNames := kept }
   on SaveCommitState(commit) { recordedCommit := commit }
   on SaveHome(home) { recordedHome := Some(home) }
   on SaveCib(stored: now) { stored := Some(now) }

@@ -32,6 +32,10 @@ const deadManProtocol: int = 10
 const commitProtocol: int = 10
 /// From this version on, a cluster's first CIB gets all listed nodes, even with a dynamic nodelist.
 const foundingProtocol: int = 10
+/// From this version on, a node keeps its name from release 0.4.2 if any member knows that it does.
+const keptNamesProtocol: int = 10
+/// From this version on, a member can replace the mask of a transient attribute that a rule has begun to read.
+const revealProtocol: int = 10
 /// From this version on, members survive a plan that fails.
 const fallbackProtocol: int = 10
 /// From this version on, only the senior member's clock advances the time by which failures expire.

@@ -14,13 +14,14 @@ use cluster/controller: Controller, ReadyToExit
 use cluster/edits: noEdits
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
-use cluster/identity: NodeName, NodelistFile
+use cluster/identity: KeptNames, NodeName, NodelistFile
 use cluster/messages: Cluster, Configuration, Announce, Announced, RunAgent, AgentExited, SubmitRequest, Synchronized,
   Planned, FirstCib
 use cluster/nodelist: Nodelist, Listing, Relisted
 use cluster/provenance: Home
 use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
-use cluster/replication/introductions: Described, Description, HomeLoaded, SaveHome, SupplyCib, TurnedAway
+use cluster/replication/introductions: Described, Description, HomeLoaded, KeptNamesLoaded, SaveHome, SaveKeptNames,
+  SupplyCib, TurnedAway
 use cluster/revisions: Revision
 use cluster/models/cibs: trial, trialNode, value, withOption
 use cluster/models/nodelist: View, Multicast, Deliver
@@ -28,8 +29,18 @@ use policy/cib: Location
 
 /// What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
 /// the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
-/// state folder: that of a cluster with another key, that of one with the very same files, a damaged one, or an empty one.
-type Overhaul = Renamed | Replaced | Misnamed | Rekeyed | ForeignFolder | TwinFolder | DamagedFolder | EmptyFolder
+/// state folder: that of a cluster with another key, that of one with the very same files, a damaged one, an empty one, or one of
+/// release 0.4.2.
+type Overhaul =
+  | Renamed
+  | Replaced
+  | Misnamed
+  | Rekeyed
+  | ForeignFolder
+  | TwinFolder
+  | DamagedFolder
+  | EmptyFolder
+  | EarlierFolder
 signal Prepare(overhaul: Overhaul)
 
 /// An export whose nodes are right, have other ids, include a retired machine, or lack a member. The last sets `maintenance-mode`.
@@ -113,6 +124,7 @@ machine Installation {
     key: text = "key"
     disk: Stored? = Some(storedAs(exported(config.export), 1))
     diskHome: Home? = Some(shopHome)
+    diskNames: KeptNames = {}
     damaged: bool = false
     planned: Overhaul? = config.first
     highest: int = 1
@@ -133,6 +145,7 @@ machine Installation {
     emit MachineBooted(name, formerly)
     emit CibLoaded(stored: disk)
     if diskHome is Some(home) { emit HomeLoaded(home) }
+    if diskNames != {} { emit KeptNamesLoaded(kept: diskNames) }
   }
   routine carryOut(overhaul: Overhaul) {
     if overhaul in { Renamed, Replaced } {
@@ -141,6 +154,7 @@ machine Installation {
       version := 1
     }
     if overhaul == Misnamed { listed := listed + { 1: name, self: "a" } }
+    if overhaul == EarlierFolder { diskHome := None }
     if overhaul == Rekeyed { key := "new key" }
     if overhaul in { ForeignFolder, TwinFolder } {
       highest := highest + 2
@@ -150,6 +164,7 @@ machine Installation {
     if overhaul in { Replaced, DamagedFolder, EmptyFolder } {
       disk := None
       diskHome := None
+      diskNames := {}
       damaged := overhaul == DamagedFolder
     }
   }
@@ -157,6 +172,7 @@ machine Installation {
     if not config.full { disk := Some(stored) }
   }
   on SaveHome(home) { diskHome := Some(home) }
+  on SaveKeptNames(kept) { diskNames := kept }
   on FirstCib { describe() }
   on Synchronized { describe() }
   routine describe() {
@@ -444,4 +460,54 @@ model RebuiltCluster {
   within fewRings: forall n in nodes: n.highest <= 8
   sometimes rebuilt: Machines.running == { "a" } and 1.replica.cluster.source == "first"
   expect holds, distinct 336
+}
+
+/// Constraints and fence devices know node 3 as `y`, as in the CIB of release 0.4.2, whereas the nodelist calls it `c`.
+monitor StoredNames {
+  state {
+    fenced: bool = false
+  }
+  on Planned(cluster) at node {
+    when cluster.cib.quorate else "nothing starts without quorum"
+    assert keepsStoredName: cluster.cib.nodes[cluster.hosts[3]].name == "y"
+  }
+  on MachineFenced(name) at node { fenced := fenced or name == "y" }
+}
+
+/// The last member of release 0.4.2 leaves the ring.
+model RollingUpgrade {
+  nodes old: 2 of InstalledNode { Installation { export: OldName }, Controller { initial: firstCib() } }
+  nodes third: 1 of InstalledNode {
+    Installation { export: OldName },
+    Replicator { protocol: 8 },
+    Controller { initial: firstCib() }
+  }
+  world {
+    views View, Multicast, Deliver
+    schedule {
+      crash 3
+    }
+  }
+  monitors StoredNames, SoundPlans
+  sometimes fenced: StoredNames.fenced
+  expect holds, distinct 3
+}
+
+/// All nodes are upgraded at once, and node 3 has lost its folder.
+model UpgradeAtOnce {
+  nodes old: 2 of InstalledNode {
+    Installation { export: OldName, first: Some(EarlierFolder) },
+    Controller { initial: firstCib() }
+  }
+  nodes third: 1 of InstalledNode { Installation { first: Some(EmptyFolder) }, Controller { initial: firstCib() } }
+  world {
+    views View, Multicast, Deliver
+    restarts
+    schedule {
+      crash 1
+    }
+  }
+  monitors StoredNames, SoundPlans
+  sometimes learned: 3.keptNames != {}
+  expect holds, distinct 221
 }

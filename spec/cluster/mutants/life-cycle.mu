@@ -3,7 +3,8 @@
 use cluster/controller: Controller
 use cluster/replication: Replicator
 use cluster/models/life-cycle: RebuiltCluster, SuppliedWithoutNode, OldExports, StoredOldName, StoredOtherIds,
-  Overhauls, RemovedInMaintenance, ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders
+  Overhauls, RemovedInMaintenance, ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders, RollingUpgrade,
+  UpgradeAtOnce
 
 /// A restored export keeps its own ids and names.
 mutant TrustsExport of Replicator on OldExports {
@@ -75,4 +76,22 @@ mutant SuppliesFewerNodes of Replicator on SuppliedWithoutNode {
 mutant FoundsWithoutAbsentNodes of Replicator on RebuiltCluster {
   change `protocol >= foundingProtocol` to `false`
   caught by once
+}
+
+/// The nodes are renamed when the last member of release 0.4.2 leaves, as in release 0.5.0.
+mutant RenamesAfterUpgrade of Replicator on RollingUpgrade {
+  change `if not identifies() then differing` to `if false then differing`
+  caught by keepsStoredName
+}
+
+/// The CIB in a folder of release 0.4.2 is corrected like any other.
+mutant RenamesEarlierFolder of Replicator on UpgradeAtOnce {
+  change `description == None and home == None` to `false`
+  caught by keepsStoredName
+}
+
+/// A node that has lost its folder brings the nodelist's name back.
+mutant NewcomerRenamesItself of Replicator on UpgradeAtOnce {
+  change `protocol >= keptNamesProtocol` to `false`
+  caught by keepsStoredName
 }

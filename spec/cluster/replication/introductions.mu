@@ -5,7 +5,8 @@
 /// The controller gets the corrected CIB at once, also without quorum. The correction becomes a revision when the ring has quorum.
 
 use votequorum/messages: QuorumChanged
-use cluster/identity: Naming, NodeNames, NodelistFile, Rejection, agreedNames, allWitnessed, reconciled, rejections
+use cluster/identity: KeptNames, Naming, NodeNames, NodelistFile, Rejection, agreedNames, allWitnessed, keptIn,
+  reconciled, rejections, renamable, withKept
 use cluster/provenance: Home, Provenance, fitOf, hasCib, hasMoved, related, rightful
 use cluster/messages: Cluster, Configuration, Announce, Drain, StateSetAside, mappingOf, ringNodesOf, satellitesOf,
   withMapping
@@ -13,7 +14,7 @@ use cluster/edits: noEdits
 use cluster/nodelist: RosterChanged
 use cluster/properties: Revised
 use cluster/revisions: Revision, extended, unused
-use cluster/versions: foundingProtocol, identityProtocol
+use cluster/versions: foundingProtocol, identityProtocol, keptNamesProtocol
 
 /// What a node knows of itself. `cluster` identifies the cluster of its current CIB, and `named` is that CIB's `cluster-name`.
 /// `damaged`: the state folder shows that a stored state was lost.
@@ -24,6 +25,8 @@ signal Described(description: Description)
 /// From the store at startup, and to it.
 signal HomeLoaded(home: Home)
 signal SaveHome(home: Home)
+signal KeptNamesLoaded(kept: KeptNames)
+signal SaveKeptNames(kept: KeptNames)
 /// From the operator: the CIB for a ring that has none of its own. It needs quorum.
 signal SupplyCib(cluster: Cluster)
 
@@ -43,6 +46,7 @@ part of Replicator {
     /// These two are as in `Naming`. While a ring acts, all its members have witnessed the same.
     established: bool = false
     witnessed: NodeNames = {}
+    keptNames: KeptNames = {}
     /// The members' introductions on this ring.
     namings: map<Node, Naming> = {}
     folders: map<Node, Provenance> = {}
@@ -61,12 +65,18 @@ part of Replicator {
   }
 
   on HomeLoaded(home: stored) { home := Some(stored) }
+  on KeptNamesLoaded(kept) { keptNames := kept }
   on QuorumChanged(quorate) {
     if description != None or config.tracksCommits { hasQuorum := quorate }
     recordUse()
   }
   on Described(description: now) {
+    // Only a folder of an earlier release has a used CIB and no home, once its cluster has started.
+    if description == None and home == None and loaded != [] and revision().ring.seq > 0 {
+      keepNames(renamable(mappingOf(configuration().cluster), now.file.names))
+    }
     description := Some(now)
+    keepNames({ n: name for n, name in keptNames & keys(now.file.names) where now.file.names[n].name == name })
     if established { recordHome() }
     if self in namings and namings[self].file != ownFile(now) { introduce() }
   }
@@ -82,11 +92,26 @@ part of Replicator {
     home := Some(own.home)
     emit SaveHome(home: own.home)
   }
+  routine keepNames(now: KeptNames) {
+    when now != keptNames else "the value is unchanged"
+    keptNames := now
+    emit SaveKeptNames(kept: now)
+  }
+  /// A ring of an earlier protocol keeps every name of its CIB. A later one keeps only those that its members have brought.
+  routine noteKeptNames(cluster: Cluster) {
+    when description is Some(own) else "names are taken as given"
+    let differing = renamable(mappingOf(cluster), own.file.names)
+    keepNames(
+      if not identifies() then differing
+      else { n: name for n, name in differing & keys(names) where names[n].unnamed and names[n].name == name }
+    )
+  }
 
   /// Omits the satellites that run no resources, of which there may be thousands.
   fn ownFile(own: Description): NodelistFile {
     let needed = satellitesOf(configuration().cluster)
-    return own.file with { names: { n: one for n, one in own.file.names where not one.satellite or n in needed } }
+    let listed = { n: one for n, one in own.file.names where not one.satellite or n in needed }
+    return own.file with { names: withKept(listed, keptNames) }
   }
   fn ownFolder(own: Description): Provenance =
     Provenance(
@@ -195,6 +220,9 @@ part of Replicator {
   routine agreeOnNames(cluster: Cluster) {
     when identifies() else "the ring takes the CIB's names as given"
     names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))
+    if protocol >= keptNamesProtocol {
+      for _, m in namings { names := withKept(names, keptIn(m.file)) }
+    }
     joining := if exists _, m in namings: m.file.dynamic then {} else replicas
   }
 
@@ -209,6 +237,7 @@ part of Replicator {
   routine correct(given: Configuration, kept: set<Node>): Configuration {
     agreeOnNames(given.cluster)
     let now = corrected(given, kept)
+    noteKeptNames(now.cluster)
     if now != given {
       let before = namesIn(given.cluster)
       let after = namesIn(now.cluster)

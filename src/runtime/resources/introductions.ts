@@ -9,6 +9,7 @@ import type { Node, NodeState } from '../../core/stack.ts'
 import { setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
 import type { Log } from '../host/log.ts'
+import { printable } from './agents/results.ts'
 import { nameIn } from './cluster.ts'
 import { machineState } from './machines.ts'
 import { droppedText, renamedText } from './node-names.ts'
@@ -59,7 +60,13 @@ export function wantedCibNotes(node: Node, state: NodeState): string[] {
   const replicator = machineState(node, state, 'Replicator')
   if (!replicator?.wantsCib) return []
   const nameOf = (id: NodeId): string | undefined => replicator.namings.get(id)?.file.names.get(id)?.name
-  const causes = [...replicator.folders].flatMap(([id, { holding, fit }]) => {
+  const { description: own, home, folders } = replicator
+  if (own && home === null && folders.values.every(one => one.fit === 'Moved' && one.cluster === own.cluster))
+    return [
+      `Nothing is started, stopped or fenced until more nodes have joined: the stored CIB has the cluster-name ${printable(own.named)}, ` +
+        `and corosync.conf has ${printable(own.home.name)}, so this node cannot tell alone that its state is of this cluster`,
+    ]
+  const causes = [...folders].flatMap(([id, { holding, fit }]) => {
     if (holding === 'LostCib')
       return `${nameOf(id)} has lost its stored CIB (see recovered-cib-*.xml in its state folder)`
     return fit === 'Moved' || fit === 'FarMoved'
@@ -77,13 +84,20 @@ export function namingNotes(node: Node, state: NodeState): string[] {
   const controller = machineState(node, state, 'Controller')
   if (controller?.phase !== 'Acting') return []
   const { cluster } = controller.replica
-  return [...(machineState(node, state, 'Replicator')?.namings ?? [])].flatMap(([member, { file }]) =>
+  const replicator = machineState(node, state, 'Replicator')
+  const kept = [...(replicator?.keptNames ?? [])].map(
+    ([id, listed]) =>
+      `${nameIn(cluster, id)} keeps the name that the CIB gave it under an earlier release, although corosync.conf calls it ${listed}. ` +
+      `To make them agree, set name: ${nameIn(cluster, id)} for node ${id} on all nodes, and reload`,
+  )
+  const disputed = [...(replicator?.namings ?? [])].flatMap(([member, { file }]) =>
     misnamed(mappingOf(cluster), file.names).items.map(
       id =>
         `Node ${id} is fenced as ${nameIn(cluster, id)}, but the corosync.conf of ${file.names.get(member)?.name} calls it ` +
-        `${file.names.get(id)?.name}. Give all nodes the same file and release, and reload them while that node is stopped`,
+        `${file.names.get(id)?.name}. Give all nodes the same file, and reload them while that node is stopped`,
     ),
   )
+  return [...kept, ...disputed]
 }
 
 /** The reason why a reload cannot bring these names, if there is one. */

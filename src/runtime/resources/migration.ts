@@ -7,14 +7,14 @@ import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'
 import { clusterOf, nameIn, withEncryptedSource } from './cluster.ts'
 
-/** Upgrades the stored state of earlier releases, which may lack the home, the commit state and the calls of `on`. */
+/** Upgrades the stored state of earlier releases, which may lack the home, the commit state, the kept names and the calls of `on`. */
 export function withCurrentCib(stored: Stored): Stored | string {
   const now = withConfiguration(stored)
   if (typeof now === 'string' || !now.CibStore) return now
-  const { recordedHome = null, recordedCommit = null } = stored.CibStore ?? {}
+  const { recordedHome = null, recordedCommit = null, recordedNames = [] } = stored.CibStore ?? {}
   return {
     ...now,
-    CibStore: { ...now.CibStore, recordedHome, recordedCommit },
+    CibStore: { ...now.CibStore, recordedHome, recordedCommit, recordedNames },
     FenceScheduler: { storedCalls: [], ...now.FenceScheduler },
   }
 }

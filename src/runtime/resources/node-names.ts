@@ -16,7 +16,7 @@ import { satelliteIdOf } from '../../policy/satellites.ts'
 export interface Member {
   readonly id: NodeId
   readonly name: string
-  /** The nodelist has only an IP address, which `name` holds. */
+  /** `name` yields to the CIB's: it is only an IP address, or the node keeps its name from an earlier release. */
   readonly unnamed?: true
   /** Set with a dynamic nodelist: a CIB that does not list the node gains it only when the node joins. */
   readonly unseen?: true

@@ -1,10 +1,10 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import { reconciled, withFreeNames } from '../../../gen/cluster/identity.ts'
+import { reconciled, withFreeNames, withKept } from '../../../gen/cluster/identity.ts'
 import { mappingOf, ringNodesOf, withMapping } from '../../../gen/cluster/messages.ts'
 import type { Amend, Deferred, Listing, Obstacle } from '../../../gen/cluster/nodelist.ts'
 import { rosterOf } from '../../../gen/cluster/roster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
-import { mapOf, rec, setOf } from '../../core/value.ts'
+import { mapOf, rec, type SortedMap, setOf } from '../../core/value.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { MachineConfig } from '../control/configure.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -25,6 +25,13 @@ export function nodelistConfig(conf: CorosyncConf, { id, name }: Member): Machin
   return { listing: listingOf(conf), entry: cluster?.cib.nodes.items[0] ?? null }
 }
 
+interface Naming {
+  readonly agreed?: NodeNames | undefined
+  /** They apply where the ring has not agreed on names. */
+  readonly keptNames?: SortedMap<NodeId, string> | undefined
+  readonly partial?: boolean
+}
+
 /**
  * The ring nodes for a new CIB, under their `agreed` names. The current nodes are kept while they are listed or may still run resources,
  * and by any `partial` edit. Such an edit adds no node: one that is marked `unseen` is added only when it joins.
@@ -32,11 +39,11 @@ export function nodelistConfig(conf: CorosyncConf, { id, name }: Member): Machin
 export function membersFor(
   listed: readonly Member[],
   { replica: { cluster }, members }: ControllerState,
-  { agreed, partial }: { readonly agreed?: NodeNames | undefined; readonly partial?: boolean } = {},
+  { agreed, keptNames, partial }: Naming = {},
 ): readonly Member[] {
   const dynamic = listed.some(one => one.unseen)
   const { gone, active } = rosterOf(cluster.cib, cluster.hosts, members, true)
-  const names = withFreeNames(agreed ?? mapOf([]), namesOf(listed))
+  const names = withFreeNames(agreed ?? mapOf([]), withKept(namesOf(listed), keptNames ?? mapOf([])))
   const right = withMapping(cluster, reconciled(mappingOf(cluster), names, setOf([])))
   const isKept = (id: NodeId): boolean => partial || names.has(id) || active.has(id) || (dynamic && !gone.has(id))
   const kept = ringNodesOf(right)

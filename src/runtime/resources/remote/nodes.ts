@@ -9,8 +9,10 @@ import { abridgedList } from './dispatch.ts'
 
 /** The satellites to which this node's configuration gives a name. */
 export function namedSatellites(node: Node, state: NodeState): readonly Member[] {
-  const names = machineState(node, state, 'Replicator')?.description?.file.names ?? []
-  return [...names].flatMap(([id, { name, satellite }]) => (satellite ? { id, name } : []))
+  const replicator = machineState(node, state, 'Replicator')
+  return [...(replicator?.description?.file.names ?? [])].flatMap(([id, { name, satellite }]) =>
+    satellite ? { id, name, ...(replicator?.keptNames.has(id) && { unnamed: true }) } : [],
+  )
 }
 
 /** The satellites that this node is configured with. */
