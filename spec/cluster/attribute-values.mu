@@ -11,7 +11,9 @@ type AttributeValue = { exact: text, parsed: Value, promotion: Promotion? = None
 /// attribute is never written.
 type NodeAttribute = { current: AttributeValue?, written: AttributeValue?, private: bool, dampen: duration }
 
-type Assignment = Assign(value: AttributeValue) | Unset | KeepValue
+/// Traces record `parsed` in clear, so the runtime masks it for a secret that no rule reads. `Reveal` replaces that mask once a rule
+/// does. It has no effect on a value that has changed meanwhile, and is not dampened.
+type Assignment = Assign(value: AttributeValue) | Unset | KeepValue | Reveal(value: AttributeValue)
 /// Without `dampen`, the attribute keeps its present delay.
 type AttributeUpdate = {
   node: Node,
@@ -29,7 +31,15 @@ fn assigned(current: AttributeValue?, assignment: Assignment): AttributeValue? =
   Assign(value) => Some(value)
   Unset => None
   KeepValue => current
+  Reveal(value) => if current is Some(held) and held.exact == value.exact then Some(value) else current
 }
+
+/// The attribute after an assignment, before any dampening ends.
+fn withAssignment(attribute: NodeAttribute, assignment: Assignment): NodeAttribute =
+  attribute with {
+    current: assigned(attribute.current, assignment),
+    written: if assignment is Reveal(_) then assigned(attribute.written, assignment) else attribute.written
+  }
 
 /// Predicts the values after some updates. Only an attribute without dampening is written at once.
 fn withUpdates(inout table: map<Node, map<text, NodeAttribute>>, updates: list<AttributeUpdate>) {
@@ -37,7 +47,7 @@ fn withUpdates(inout table: map<Node, map<text, NodeAttribute>>, updates: list<A
     var attribute =
       get(table[update.node], update.name)
         ?? NodeAttribute(current: None, written: None, private: update.private, dampen: 0s)
-    attribute.current := assigned(attribute.current, update.assignment)
+    attribute := withAssignment(attribute, update.assignment)
     attribute.dampen := update.dampen ?? attribute.dampen
     if attribute.dampen == 0s and not attribute.private { attribute.written := attribute.current }
     table[update.node] :=

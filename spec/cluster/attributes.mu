@@ -12,7 +12,7 @@
 
 use totem/types: Ring, Regular, Transitional
 use cluster/messages: Announce, Announced, AttributesChanged, ApplyRequest, Synchronized
-use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, NodeAttribute, assigned, withUpdates, writtenOf
+use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, NodeAttribute, withAssignment, withUpdates, writtenOf
 
 /// `NotMember`: the node is offline. `TooMany`: it already has `mostAttributes`. `Congested`: `mostPendingUpdates` are waiting for a ring.
 type UpdateResult = Updated | NotMember | TooMany | Congested
@@ -196,10 +196,17 @@ machine Attributes {
     let name = update.name
     let present = get(table[update.node], name)
     when present != None or size(table[update.node]) < mostAttributes else "other nodes have filled the table meanwhile"
+    if update.assignment is Reveal(_) {
+      if present is Some(held) {
+        table[update.node][name] := withAssignment(held, update.assignment)
+      }
+      publish()
+      return
+    }
     let blank = NodeAttribute(current: None, written: None, private: update.private, dampen: 0s)
     let like = first([a[name] for _, a in table where name in keys(a)]) ?? blank
     var attribute = present ?? like with { current: None, written: None }
-    attribute.current := assigned(attribute.current, update.assignment)
+    attribute := withAssignment(attribute, update.assignment)
     let delay = update.dampen ?? like.dampen
     table[update.node][name] := attribute
     for n, attributes in table {

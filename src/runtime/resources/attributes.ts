@@ -7,19 +7,23 @@ import {
   whileOffline,
   withOfflineUpdates,
 } from '../../../gen/cluster/attributes.ts'
-import { offlineAttributesProtocol } from '../../../gen/cluster/versions.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
+import { offlineAttributesProtocol, revealProtocol } from '../../../gen/cluster/versions.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
-import { List, rec, type Value } from '../../core/value.ts'
+import { List, rec, same, type Value } from '../../core/value.ts'
+import { isMask, maskError } from '../../formats/cib/crm/masks.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
 import { promotionsOf } from '../../policy/nodes.ts'
+import { namesReadBy } from '../../policy/read-attributes.ts'
 import { readingOf } from '../../policy/records.ts'
-import { decrypted, encrypted } from '../../trace/encrypted.ts'
+import { decrypted, encrypted, keyIn } from '../../trace/encrypted.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Handlers } from '../daemon/service.ts'
 import type { Listener } from '../groups/listeners.ts'
 import type { Request } from '../protocol/request.ts'
 import { entryIn, nameIn } from './cluster.ts'
+import { treeOf } from './configuration.ts'
 import type { ResourceContext } from './context.ts'
 import { machineState } from './machines.ts'
 
@@ -73,11 +77,18 @@ type Update = Extract<Request, { readonly do: 'attribute-set' }>
 
 const reserved = /^(?:#(?!health)|shutdown$|fail-count-|last-failure-)/
 
+interface AttributeRequests extends Listener {
+  readonly requests: Handlers
+  readonly setOwn: (name: string, value: string | null) => void
+  /** To be called before a new CIB is sent, so that its first plan has the values that its rules read. */
+  readonly revealFor: (next: Cluster) => void
+}
+
 /** Turns requests of the control socket into those of `spec/cluster/attributes.mu`. */
 export function attributeRequests(
   { node, state }: { readonly node: Node; readonly state: () => NodeState },
   { cluster, sendSignal }: ResourceContext,
-): Listener & { readonly requests: Handlers; readonly setOwn: (name: string, value: string | null) => void } {
+): AttributeRequests {
   const waiting = new Map<number, (result: UpdateResult) => void>()
   let count = 0
   const idOf = (name: string): NodeId | undefined =>
@@ -88,7 +99,25 @@ export function attributeRequests(
     if (value === undefined) return rec({ kind: 'KeepValue' })
     // Reuse the stored value: encrypting the same secret again would give another ciphertext, which counts as a change.
     const held = tableOf(node, state())?.get(target)?.get(name)?.current
-    return rec({ kind: 'Assign', value: held && decrypted(held.exact) === value ? held : attributeValue(name, value) })
+    // A value that has been revealed may be about to get its rule.
+    const isRead = (): boolean => isReadIn(cluster(), name) || (!!held && isSecret(held) && same(held, unmasked(held)))
+    return rec({
+      kind: 'Assign',
+      value: held && decrypted(held.exact) === value ? held : attributeValue(name, value, isRead),
+    })
+  }
+
+  /** Gives the scheduler the true values of the masked attributes that this CIB reads: those of one node, or of all. */
+  function reveal(next: Cluster, only?: NodeId): void {
+    if ((machineState(node, state(), 'Replicator')?.protocol ?? 0) < revealProtocol) return
+    for (const [target, attributes] of tableOf(node, state()) ?? [])
+      for (const [name, { current, written }] of (only ?? target) === target ? attributes : [])
+        for (const held of new Set([current, written])) {
+          if (!held || !isSecret(held) || !isReadIn(next, name) || same(held, unmasked(held))) continue
+          const assignment = rec({ kind: 'Reveal', value: unmasked(held) })
+          const update = rec({ node: target, name, assignment, private: false, dampen: null })
+          sendSignal(rec({ kind: 'UpdateAttribute', id: ++count, update }))
+        }
   }
 
   const keepsOffline = (target: NodeId): boolean =>
@@ -100,6 +129,7 @@ export function attributeRequests(
     const { name, dampen = null } = request
     const target = request.node === undefined ? node.self : idOf(request.node)
     if (target === undefined) return { error: `there is no node ${request.node}` }
+    if (isMask(name, request.value ?? '')) return { error: maskError(name) }
     const id = ++count
     const answer = new Promise<UpdateResult>(resolve => waiting.set(id, resolve))
     const assignment = assignmentOf(target, request)
@@ -115,10 +145,14 @@ export function attributeRequests(
   }
 
   return {
-    handlerFor: kind =>
-      kind === 'AttributeUpdated'
+    handlerFor: kind => {
+      // A value may have been masked while the change with its rule was on its way.
+      if (kind === 'Reconfigured' || kind === 'AttributesAre') return () => reveal(cluster(), node.self)
+      return kind === 'AttributeUpdated'
         ? signal => waiting.get((signal as AttributeUpdated).id)?.((signal as AttributeUpdated).result)
-        : undefined,
+        : undefined
+    },
+    revealFor: next => reveal(next),
     // For reserved names. It does nothing if the attribute has that value.
     setOwn: (name, value) => {
       const held = tableOf(node, state())?.get(node.self)?.get(name)?.current
@@ -139,10 +173,24 @@ export function attributeRequests(
   }
 }
 
-/** Traces record the value, so a secret is encrypted, and rules see it masked. */
-function attributeValue(name: string, text: string): AttributeValue {
+function isReadIn(cluster: Cluster, name: string): boolean {
+  const root = treeOf(cluster.source)
+  return root !== undefined && namesReadBy(root)(name)
+}
+
+/** Traces record the value, so a secret is encrypted. The scheduler gets it masked, unless it `isRead` by a rule. */
+function attributeValue(name: string, text: string, isRead: () => boolean): AttributeValue {
   const promotion = promotionsOf(new Map([[name, text]])).at(0) ?? null
   const health = name.startsWith('#health')
   const shown = promotion || health ? text : isSecretName(name) ? '***' : masked(text)
-  return rec({ exact: shown === text ? text : encrypted(text), parsed: readingOf(shown), promotion, health })
+  if (shown === text) return rec({ exact: text, parsed: readingOf(text), promotion, health })
+  return rec({ exact: encrypted(text), parsed: readingOf(isRead() ? text : shown), promotion, health })
+}
+
+function isSecret({ exact }: AttributeValue): boolean {
+  return keyIn(exact) !== undefined
+}
+
+function unmasked(value: AttributeValue): AttributeValue {
+  return rec({ ...value, parsed: readingOf(decrypted(value.exact)) })
 }

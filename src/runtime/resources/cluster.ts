@@ -12,9 +12,9 @@ import { withCalendar } from '../../policy/calendar.ts'
 import { unameOf } from '../../policy/edits/tree.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
 import { Intractable } from '../../policy/intractable.ts'
+import { namesReadBy } from '../../policy/read-attributes.ts'
 import { satellitesIn } from '../../policy/satellites.ts'
 import type { ToolsOf } from '../../policy/support/agents.ts'
-import { descendants } from '../../policy/support/limitation.ts'
 import { limitationsOf } from '../../policy/support/limitations.ts'
 import { withoutRemotes } from '../../policy/support/on-ring.ts'
 import { encrypted } from '../../trace/encrypted.ts'
@@ -35,6 +35,8 @@ export interface Admission {
   readonly toolsOf?: ToolsOf | undefined
   /** The cluster may be running this CIB already, so unsafe features are only warnings. `unsupported.ts` blocks their resources. */
   readonly stored?: boolean
+  /** It is the first CIB of a node that has a stored one. */
+  readonly unused?: boolean
   /** The messages of the limitations that the current CIB already has. They do not block another change. */
   readonly known?: () => ReadonlySet<string>
   /** Whether this satellite may be a node of the CIB. Without it, any may. */
@@ -106,7 +108,9 @@ export function clusterOf(
       tree: right,
       corrected: true,
     })
-    const warnings = corrections.map(one => at(one.at, 'warning', correctionCode, one.message))
+    const warnings = (admission.unused ? [] : corrections).map(one =>
+      at(one.at, 'warning', correctionCode, one.message),
+    )
     return again.cluster ? { cluster: again.cluster, diagnostics: [...diagnostics, ...warnings] } : again
   }
   const size = textOf(ClusterShape, cluster).length
@@ -157,10 +161,7 @@ function unsupportedIn(
 
 /** Masks secrets that no rule refers to, since the scheduler's input has node attributes, meta-attributes and options in clear. */
 function withoutSecrets(root: Element): Element {
-  const referred = new Set<string | undefined>()
-  for (const { name, attributes } of descendants(root))
-    for (const key in attributes)
-      if (key.endsWith('attribute') || (key === 'value' && name === 'expression')) referred.add(attributes[key])
+  const isRead = namesReadBy(root)
   const without = (element: Element): Element => {
     if (element.name === 'utilization') return element
     if (element.name !== 'nvpair') {
@@ -168,7 +169,7 @@ function withoutSecrets(root: Element): Element {
       return children.every((one, at) => one === element.children[at]) ? element : { ...element, children }
     }
     const { name = '', value } = element.attributes
-    if (value === undefined || referred.has(name) || /^(?:master-|#|pcmk_)/.test(name)) return element
+    if (value === undefined || isRead(name) || /^(?:master-|#|pcmk_)/.test(name)) return element
     return { ...element, attributes: { ...element.attributes, value: isSecretName(name) ? '***' : masked(value) } }
   }
   return without(root)
