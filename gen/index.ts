@@ -49,6 +49,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Machines: () => import('./cluster/models/life-cycle.ts').then(one => one.Machines),
   Folders: () => import('./cluster/models/life-cycle.ts').then(one => one.Folders),
   Supplied: () => import('./cluster/models/life-cycle.ts').then(one => one.Supplied),
+  StoredNames: () => import('./cluster/models/life-cycle.ts').then(one => one.StoredNames),
   Hypervisors: () => import('./cluster/models/migration.ts').then(one => one.Hypervisors),
   GuestAgent: () => import('./cluster/models/migration.ts').then(one => one.GuestAgent),
   Surroundings: () => import('./cluster/models/nodelist.ts').then(one => one.Surroundings),

@@ -51,13 +51,18 @@ export type NodeAttribute = Rec & {
   readonly dampen: number
 }
 
-/** spec/cluster/attribute-values.mu:14 */
+/**
+ * Traces record `parsed` in clear, so the runtime masks it for a secret that no rule reads. `Reveal` replaces that mask once a rule
+ * does. It has no effect on a value that has changed meanwhile, and is not dampened.
+ * (spec/cluster/attribute-values.mu:16)
+ */
 export type Assignment =
   | Rec & { readonly kind: 'Assign'; readonly value: AttributeValue }
   | Rec & { readonly kind: 'Unset' }
   | Rec & { readonly kind: 'KeepValue' }
+  | Rec & { readonly kind: 'Reveal'; readonly value: AttributeValue }
 
-/** Without `dampen`, the attribute keeps its present delay. (spec/cluster/attribute-values.mu:16) */
+/** Without `dampen`, the attribute keeps its present delay. (spec/cluster/attribute-values.mu:18) */
 export type AttributeUpdate = Rec & {
   readonly node: NodeId
   readonly name: string
@@ -69,7 +74,7 @@ export type AttributeUpdate = Rec & {
 /**
  * A member's own attributes, as it reports them on a new ring. `since` identifies its incarnation: the sequence number of its first ring
  * with other nodes since it started or returned from fencing. `fenced` gives each fenced node's last ring before the fencing.
- * (spec/cluster/attribute-values.mu:26)
+ * (spec/cluster/attribute-values.mu:28)
  */
 export type AttributeSnapshot = Rec & {
   readonly since: number
@@ -108,6 +113,7 @@ export const AssignmentShape: EnumShape = {
     { name: 'Assign', fields: [{ name: 'value', shape: AttributeValueShape }] },
     { name: 'Unset', fields: [] },
     { name: 'KeepValue', fields: [] },
+    { name: 'Reveal', fields: [{ name: 'value', shape: AttributeValueShape }] },
   ],
 }
 
@@ -139,19 +145,36 @@ const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'da
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 
-/** spec/cluster/attribute-values.mu:28 */
+/** spec/cluster/attribute-values.mu:30 */
 export function assigned(current: AttributeValue | null, assignment: Assignment): AttributeValue | null {
   if (assignment.kind === 'Assign') {
     const { value } = assignment
     return value
   }
   if (assignment.kind === 'Unset') return null
-  return current
+  if (assignment.kind === 'KeepValue') return current
+  const { value: value2 } = assignment
+  if (current !== null) {
+    if (current.exact === value2.exact) {
+      return value2
+    }
+  }
+  {
+    return current
+  }
+}
+
+/** The attribute after an assignment, before any dampening ends. (spec/cluster/attribute-values.mu:38) */
+export function withAssignment(attribute: NodeAttribute, assignment: Assignment): NodeAttribute {
+  return alter(attribute, {
+    current: assigned(attribute.current, assignment),
+    written: assignment.kind === 'Reveal' ? assigned(attribute.written, assignment) : attribute.written,
+  })
 }
 
 /**
  * Predicts the values after some updates. Only an attribute without dampening is written at once.
- * (spec/cluster/attribute-values.mu:35)
+ * (spec/cluster/attribute-values.mu:45)
  */
 export function withUpdates(
   table: SortedMap<NodeId, SortedMap<string, NodeAttribute>>,
@@ -159,9 +182,9 @@ export function withUpdates(
 ): SortedMap<NodeId, SortedMap<string, NodeAttribute>> {
   let table2: SortedMap<NodeId, SortedMap<string, NodeAttribute>> = table
   for (const update of updates.items.filter(u => has(keysOf(table2), u.node))) {
-    let attribute: NodeAttribute = get(valueAt(table2, update.node, '38:11'), update.name) ??
+    let attribute: NodeAttribute = get(valueAt(table2, update.node, '48:11'), update.name) ??
       NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
-    attribute = alter(attribute, { current: assigned(attribute.current, update.assignment) })
+    attribute = withAssignment(attribute, update.assignment)
     attribute = alter(attribute, { dampen: update.dampen ?? attribute.dampen })
     if (attribute.dampen === 0 && !attribute.private) {
       attribute = alter(attribute, { written: attribute.current })
@@ -171,14 +194,14 @@ export function withUpdates(
       table2,
       key,
       attribute.current === null && attribute.written === null
-        ? dropKeys(valueAt(table2, update.node, '44:71'), setOf<string>([update.name]))
-        : merge(valueAt(table2, update.node, '45:12'), mapOf<string, NodeAttribute>([[update.name, attribute]])),
+        ? dropKeys(valueAt(table2, update.node, '54:71'), setOf<string>([update.name]))
+        : merge(valueAt(table2, update.node, '55:12'), mapOf<string, NodeAttribute>([[update.name, attribute]])),
     )
   }
   return table2
 }
 
-/** spec/cluster/attribute-values.mu:49 */
+/** spec/cluster/attribute-values.mu:59 */
 export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedMap<string, AttributeValue> {
   let all: SortedMap<string, AttributeValue> = emptyMap<string, AttributeValue>()
   for (const [name2, attribute] of pairs(attributes)) {
@@ -190,7 +213,7 @@ export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedM
   return all
 }
 
-/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:58) */
+/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:68) */
 export function withAttributes(node: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
   let node2: NodeEntry = node
   const block = Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapValues(values, v => v.parsed) })
@@ -203,12 +226,12 @@ export function withAttributes(node: NodeEntry, values: SortedMap<string, Attrib
     if (value.health) {
       const old = get(merged(node2.permanent, emptyContext), name2)
       const at2 = first(
-        new List<number>(indices(node2.health).items.filter(i => same(itemAt(node2.health, i, '65:66'), old))),
+        new List<number>(indices(node2.health).items.filter(i => same(itemAt(node2.health, i, '75:66'), old))),
       )
       node2 = alter(node2, {
         health: append(
           new List<Value>(
-            indices(node2.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node2.health, i2, '66:30')),
+            indices(node2.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node2.health, i2, '76:30')),
           ),
           value.parsed,
         ),

@@ -44,7 +44,7 @@ import {
   type AttributeValue,
   type NodeAttribute,
   NodeAttributeShape,
-  assigned,
+  withAssignment,
   withUpdates,
   writtenOf,
 } from '../cluster/attribute-values.ts'
@@ -311,24 +311,24 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
 
 /** spec/cluster/attributes.mu:76 */
 function onTransitional(x: AttributesWork): void {
-  x.become(34, 'Suspended')
+  x.become(36, 'Suspended')
 }
 
 /** spec/cluster/attributes.mu:77 */
 function onRegular(x: AttributesWork, { ring, members }: Regular): void {
   const { self, state } = x
-  x.become(35, 'Suspended')
-  state.early = x.wrote(36, List.of<DeliveredUpdate>())
-  state.attributeRing = x.wrote(37, ring)
-  state.holders = x.wrote(38, members)
-  state.ofOffline = x.wrote(39, dropKeys(state.ofOffline, members))
-  state.snapshots = x.wrote(40, emptyMap<NodeId, AttributeSnapshot>())
+  x.become(37, 'Suspended')
+  state.early = x.wrote(38, List.of<DeliveredUpdate>())
+  state.attributeRing = x.wrote(39, ring)
+  state.holders = x.wrote(40, members)
+  state.ofOffline = x.wrote(41, dropKeys(state.ofOffline, members))
+  state.snapshots = x.wrote(42, emptyMap<NodeId, AttributeSnapshot>())
   state.lastShared = x.wrote(
-    41,
+    43,
     merge(state.lastShared, mapOf<NodeId, number>(members.items.map(n => [n, ring.seq] as const))),
   )
-  if (x.asked(42, valueAt(state.incarnations, self, '87:8') === 0 && size(members) > 1)) {
-    state.incarnations = x.wrote(43, put(state.incarnations, self, ring.seq))
+  if (x.asked(44, valueAt(state.incarnations, self, '87:8') === 0 && size(members) > 1)) {
+    state.incarnations = x.wrote(45, put(state.incarnations, self, ring.seq))
   }
 }
 
@@ -348,7 +348,7 @@ function onSynchronized(x: AttributesWork): void {
     kind: 'Announce',
     word: AttributesOf$({ kind: 'AttributesOf', ring: state.attributeRing, snapshot }),
   }))
-  x.become(44, 'Collecting')
+  x.become(46, 'Collecting')
   for (const [id, p] of pairs(state.updates)) {
     submit(x, id, p)
   }
@@ -360,9 +360,9 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'AttributesOf') {
       const { ring, snapshot } = msg
-      if (x.asked(45, same(ring, state.attributeRing))) {
-        state.snapshots = x.wrote(46, put(state.snapshots, from2, snapshot))
-        if (x.asked(47, subset(state.holders, keysOf(state.snapshots)))) {
+      if (x.asked(47, same(ring, state.attributeRing))) {
+        state.snapshots = x.wrote(48, put(state.snapshots, from2, snapshot))
+        if (x.asked(49, subset(state.holders, keysOf(state.snapshots)))) {
           mergeOfAttributes(x)
         }
         break matched
@@ -370,26 +370,26 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'AttributeSet') {
       const { ring: ring2, id, update, since } = msg
-      if (x.asked(48, same(ring2, state.attributeRing))) {
+      if (x.asked(50, same(ring2, state.attributeRing))) {
         const one = DeliveredUpdate$({ from: from2, id, pending: PendingUpdate$({ update, since }) })
-        if (x.asked(49, size(state.snapshots) === 0)) {
+        if (x.asked(51, size(state.snapshots) === 0)) {
           deliver(x, one)
         } else {
-          state.early = x.wrote(50, append(state.early, one))
+          state.early = x.wrote(52, append(state.early, one))
         }
         break matched
       }
     }
     if (msg.kind === 'AttributeFlush') {
       const { ring: ring3, name: name2 } = msg
-      if (x.asked(51, same(ring3, state.attributeRing))) {
+      if (x.asked(53, same(ring3, state.attributeRing))) {
         flush(x, name2)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(52, done2)) {
+      if (x.asked(54, done2)) {
         noteFenced(x, node)
         break matched
       }
@@ -404,10 +404,10 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
 /** spec/cluster/attributes.mu:137 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
-  if (!x.asked(53, order.kind === 'ConfirmFenced')) return x.refuse(53) // the input does not report a fenced node
+  if (!x.asked(55, order.kind === 'ConfirmFenced')) return x.refuse(55) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node } = order
-    if (!x.asked(54, !has(state.holders, node))) return x.refuse(54) // the input does not report a fenced node
+    if (!x.asked(56, !has(state.holders, node))) return x.refuse(56) // the input does not report a fenced node
     noteFenced(x, node)
   } else {}
 }
@@ -424,11 +424,11 @@ function onUpdateOfflineAttribute(x: AttributesWork, { id, update }: UpdateOffli
   accept(x, id, update, get(state.ofOffline, update.node) ?? emptyMap<string, NodeAttribute>(), whileOffline)
 }
 
-/** spec/cluster/attributes.mu:222 */
+/** spec/cluster/attributes.mu:229 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // only the member with the lowest id sends this, once all snapshots have arrived
-  if (!x.asked(55, state.phase === 'Sharing' && self === min(state.holders, '223:39'))) return x.refuse(55)
+  if (!x.asked(57, state.phase === 'Sharing' && self === min(state.holders, '230:39'))) return x.refuse(57)
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
@@ -549,57 +549,72 @@ function apply(x: AttributesWork, update: AttributeUpdate): void {
   const present = get(valueAt(state.table, update.node, '197:23'), name2)
   // other nodes have filled the table meanwhile
   if (!x.asked(23, present !== null || size(valueAt(state.table, update.node, '198:34')) < mostAttributes)) return
+  if (x.asked(24, update.assignment.kind === 'Reveal')) {
+    if (present !== null) {
+      const key = update.node
+      state.table = x.wrote(
+        25,
+        put(
+          state.table,
+          key,
+          put(valueAt(state.table, key, '201:9'), name2, withAssignment(present, update.assignment)),
+        ),
+      )
+    } else {}
+    publish(x)
+    return
+  }
   const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
   const like = first(
     new List<NodeAttribute>(
-      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '200:23')),
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '207:23')),
     ),
   ) ??
     blank
   let attribute: NodeAttribute = present ?? alter(like, { current: null, written: null })
-  attribute = alter(attribute, { current: assigned(attribute.current, update.assignment) })
+  attribute = withAssignment(attribute, update.assignment)
   const delay2 = update.dampen ?? like.dampen
-  const key = update.node
-  state.table = x.wrote(24, put(state.table, key, put(valueAt(state.table, key, '204:5'), name2, attribute)))
+  const key2 = update.node
+  state.table = x.wrote(26, put(state.table, key2, put(valueAt(state.table, key2, '211:5'), name2, attribute)))
   for (const [n, attributes] of pairs(state.table)) {
-    if (x.asked(25, has(keysOf(attributes), name2))) {
+    if (x.asked(27, has(keysOf(attributes), name2))) {
       state.table = x.wrote(
-        26,
+        28,
         put(
           state.table,
           n,
           put(
-            valueAt(state.table, n, '206:37'),
+            valueAt(state.table, n, '213:37'),
             name2,
-            alter(valueAt(valueAt(state.table, n, '206:37'), name2, '206:37'), { dampen: delay2 }),
+            alter(valueAt(valueAt(state.table, n, '213:37'), name2, '213:37'), { dampen: delay2 }),
           ),
         ),
       )
     }
   }
-  if (x.asked(27, delay2 === 0 || attribute.private)) {
+  if (x.asked(29, delay2 === 0 || attribute.private)) {
     flush(x, name2)
   } else {
-    dampen(x, name2, valueAt(valueAt(state.table, update.node, '211:20'), name2, '211:20'))
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '218:20'), name2, '218:20'))
   }
 }
 
 /**
  * Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:218)
+ * (spec/cluster/attributes.mu:225)
  */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
-  if (!x.asked(28, !attribute.private && !same(attribute.current, attribute.written))) return
-  if (x.asked(29, !has(state.armed, dampening(name2)))) {
-    x.arm(dampening(name2), delay(attribute.dampen, '220:37'))
+  if (!x.asked(30, !attribute.private && !same(attribute.current, attribute.written))) return
+  if (x.asked(31, !has(state.armed, dampening(name2)))) {
+    x.arm(dampening(name2), delay(attribute.dampen, '227:37'))
   }
 }
 
 /**
  * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
- * (spec/cluster/attributes.mu:229)
+ * (spec/cluster/attributes.mu:236)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -608,22 +623,22 @@ function flush(x: AttributesWork, name2: string): void {
     const a = get(attributes, name2)
     matched: {
       if (a !== null) {
-        if (x.asked(30, a.current === null)) {
-          state.table = x.wrote(31, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
+        if (x.asked(32, a.current === null)) {
+          state.table = x.wrote(33, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
           break matched
         }
       }
       if (a !== null) {
-        if (x.asked(32, !a.private)) {
+        if (x.asked(34, !a.private)) {
           state.table = x.wrote(
-            33,
+            35,
             put(
               state.table,
               n,
               put(
-                valueAt(state.table, n, '234:40'),
+                valueAt(state.table, n, '241:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '234:40'), name2, '234:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '241:40'), name2, '241:40'), { written: a.current }),
               ),
             ),
           )
@@ -639,7 +654,7 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** Passes the written values to the controller. (spec/cluster/attributes.mu:242) */
+/** Passes the written values to the controller. (spec/cluster/attributes.mu:249) */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
@@ -685,38 +700,40 @@ const sites: readonly Site[] = [
   /* 21 */ { kind: 'assign', file, line: 189, column: 7, text: 'ofOffline := withOfflineUpdates(ofOffline, [update])', field: 'ofOffline' },
   /* 22 */ { kind: 'when', file, line: 195, column: 10, text: 'update.node in keys(table)', reason: 'the node has left' },
   /* 23 */ { kind: 'when', file, line: 198, column: 10, text: 'present != None or size(table[update.node]) < mostAttributes', reason: 'other nodes have filled the table meanwhile' },
-  /* 24 */ { kind: 'assign', file, line: 204, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
-  /* 25 */ { kind: 'if', file, line: 206, column: 10, text: 'name in keys(attributes)' },
-  /* 26 */ { kind: 'assign', file, line: 206, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
-  /* 27 */ { kind: 'if', file, line: 208, column: 8, text: 'delay == 0s or attribute.private' },
-  /* 28 */ { kind: 'when', file, line: 219, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
-  /* 29 */ { kind: 'if', file, line: 220, column: 8, text: 'not armed(dampening(name))' },
-  /* 30 */ { kind: 'where', file, line: 233, column: 23, text: 'a.current == None' },
-  /* 31 */ { kind: 'assign', file, line: 233, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 32 */ { kind: 'where', file, line: 234, column: 23, text: 'not a.private' },
-  /* 33 */ { kind: 'assign', file, line: 234, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
-  /* 34 */ { kind: 'assign', file, line: 76, column: 21, text: 'become Suspended', field: 'phase' },
-  /* 35 */ { kind: 'assign', file, line: 78, column: 5, text: 'become Suspended', field: 'phase' },
-  /* 36 */ { kind: 'assign', file, line: 79, column: 5, text: 'early := []', field: 'early' },
-  /* 37 */ { kind: 'assign', file, line: 80, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
-  /* 38 */ { kind: 'assign', file, line: 81, column: 5, text: 'holders := members', field: 'holders' },
-  /* 39 */ { kind: 'assign', file, line: 82, column: 5, text: 'ofOffline := ofOffline - members', field: 'ofOffline' },
-  /* 40 */ { kind: 'assign', file, line: 83, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 41 */ { kind: 'assign', file, line: 84, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
-  /* 42 */ { kind: 'if', file, line: 87, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
-  /* 43 */ { kind: 'assign', file, line: 87, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
-  /* 44 */ { kind: 'assign', file, line: 95, column: 5, text: 'become Collecting', field: 'phase' },
-  /* 45 */ { kind: 'where', file, line: 123, column: 42, text: 'ring == attributeRing' },
-  /* 46 */ { kind: 'assign', file, line: 124, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 47 */ { kind: 'if', file, line: 125, column: 12, text: 'holders subset keys(snapshots)' },
-  /* 48 */ { kind: 'where', file, line: 127, column: 51, text: 'ring == attributeRing' },
-  /* 49 */ { kind: 'if', file, line: 129, column: 12, text: 'snapshots == {}' },
-  /* 50 */ { kind: 'assign', file, line: 129, column: 52, text: 'early := append(early, one)', field: 'early' },
-  /* 51 */ { kind: 'where', file, line: 131, column: 40, text: 'ring == attributeRing' },
-  /* 52 */ { kind: 'where', file, line: 132, column: 35, text: 'done' },
-  /* 53 */ { kind: 'when', file, line: 138, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
-  /* 54 */ { kind: 'when', file, line: 138, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
-  /* 55 */ { kind: 'when', file, line: 223, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
+  /* 24 */ { kind: 'if', file, line: 199, column: 8, text: 'update.assignment is Reveal(_)' },
+  /* 25 */ { kind: 'assign', file, line: 201, column: 9, text: 'table[update.node][name] := withAssignment(held, update.assignment)', field: 'table' },
+  /* 26 */ { kind: 'assign', file, line: 211, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 27 */ { kind: 'if', file, line: 213, column: 10, text: 'name in keys(attributes)' },
+  /* 28 */ { kind: 'assign', file, line: 213, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 29 */ { kind: 'if', file, line: 215, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 30 */ { kind: 'when', file, line: 226, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 31 */ { kind: 'if', file, line: 227, column: 8, text: 'not armed(dampening(name))' },
+  /* 32 */ { kind: 'where', file, line: 240, column: 23, text: 'a.current == None' },
+  /* 33 */ { kind: 'assign', file, line: 240, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 34 */ { kind: 'where', file, line: 241, column: 23, text: 'not a.private' },
+  /* 35 */ { kind: 'assign', file, line: 241, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 36 */ { kind: 'assign', file, line: 76, column: 21, text: 'become Suspended', field: 'phase' },
+  /* 37 */ { kind: 'assign', file, line: 78, column: 5, text: 'become Suspended', field: 'phase' },
+  /* 38 */ { kind: 'assign', file, line: 79, column: 5, text: 'early := []', field: 'early' },
+  /* 39 */ { kind: 'assign', file, line: 80, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
+  /* 40 */ { kind: 'assign', file, line: 81, column: 5, text: 'holders := members', field: 'holders' },
+  /* 41 */ { kind: 'assign', file, line: 82, column: 5, text: 'ofOffline := ofOffline - members', field: 'ofOffline' },
+  /* 42 */ { kind: 'assign', file, line: 83, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 43 */ { kind: 'assign', file, line: 84, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
+  /* 44 */ { kind: 'if', file, line: 87, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
+  /* 45 */ { kind: 'assign', file, line: 87, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
+  /* 46 */ { kind: 'assign', file, line: 95, column: 5, text: 'become Collecting', field: 'phase' },
+  /* 47 */ { kind: 'where', file, line: 123, column: 42, text: 'ring == attributeRing' },
+  /* 48 */ { kind: 'assign', file, line: 124, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 49 */ { kind: 'if', file, line: 125, column: 12, text: 'holders subset keys(snapshots)' },
+  /* 50 */ { kind: 'where', file, line: 127, column: 51, text: 'ring == attributeRing' },
+  /* 51 */ { kind: 'if', file, line: 129, column: 12, text: 'snapshots == {}' },
+  /* 52 */ { kind: 'assign', file, line: 129, column: 52, text: 'early := append(early, one)', field: 'early' },
+  /* 53 */ { kind: 'where', file, line: 131, column: 40, text: 'ring == attributeRing' },
+  /* 54 */ { kind: 'where', file, line: 132, column: 35, text: 'done' },
+  /* 55 */ { kind: 'when', file, line: 138, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
+  /* 56 */ { kind: 'when', file, line: 138, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
+  /* 57 */ { kind: 'when', file, line: 230, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -754,7 +771,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'aba785fed87ed435d061aadc71a37757d44dadd87cebe7c945555ee7f8c09c95',
+  hash: '38f618b2a46b40694b47059b744c41683fafb99ecd02f8514b65c7daf7329709',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -4972,7 +4972,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'ca52c3889502e2d0d82a846d5a087b1d5612a10afac36ce1bcab392cdf785e70',
+  hash: '2a1add7ba86c6fccd671d3bc146355da29019427928d53835a2ce82e145841c5',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

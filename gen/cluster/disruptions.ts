@@ -847,7 +847,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '13561469263b35b0878d9cae91a4c8c586c4b5a999bbc41850edd4d30fe81ccc',
+  hash: 'e76f140f63252aa4ae87ef1e39e70d33644104426dde19eae1e8a264b59527ba',
   config: settings.fields,
   phases: [],
   state: rules.state,

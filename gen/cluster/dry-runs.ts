@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'afa82af32915274de84e43a51ab65751217cf411e57013f8af9a009937d2619f',
+  hash: '44c7ba3afc98c02004d9b179895466706ecd720b97af187c6c2c3a9f8560623e',
   config: settings.fields,
   phases: [],
   state: rules.state,

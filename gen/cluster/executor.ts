@@ -477,7 +477,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b39b9a170e0367bbc4c94e3170f752459e22eb44df37b7d571cc51278dcc448e',
+  hash: 'aed0e02e65d7aba9badbcd2e772094c7dd391bfe63a827c6bc79ccc088f082f4',
   config: settings.fields,
   phases: [],
   state: rules.state,

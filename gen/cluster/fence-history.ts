@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '6fca8f9d113217ac2bd2a6b6e61d0650a8e295b003358995ee49cf4849c81d1d',
+  hash: '2f4a2698ba2cea3e1d43382ab4ec1c2da2e69639ff8a9ca4de7a07c0d5607e54',
   config: settings.fields,
   phases: [],
   state: rules.state,

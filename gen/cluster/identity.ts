@@ -47,6 +47,8 @@ import { type Block, type Rule, type Value, ValueShape } from '../policy/values.
  * the files say meanwhile. A newcomer that claims either is turned away (`rejections`).
  * 2. Any other id has the name from the members' files with the highest `config_version` (`agreedNames`).
  * 3. Every CIB is corrected to these names before it is used (`reconciled`).
+ * 4. Release 0.4.2 let the CIB's name of a node differ from the nodelist's, and constraints and fence devices use the former. Such a
+ * node keeps that name for as long as the nodelist's stays as it is (`KeptNames`).
  *
  * The first rule rests on the members' memory. After all of them have restarted, a machine that no nodelist has must be off.
  */
@@ -56,8 +58,8 @@ const { itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * A node of a nodelist. `key` is its name in lower case, and `id` its attribute `#id`. A node is `unnamed` if the file has only its IP
- * address, which then serves as its name unless the CIB has another for that id.
- * (spec/cluster/identity.mu:22)
+ * address, which then serves as its name unless the CIB has another for that id. A node with a kept name counts as `unnamed` too.
+ * (spec/cluster/identity.mu:24)
  */
 export type NodeName = Rec & {
   readonly name: string
@@ -67,7 +69,7 @@ export type NodeName = Rec & {
   readonly satellite: boolean
 }
 
-/** The nodelist of one corosync.conf. `version` is `totem.config_version`. (spec/cluster/identity.mu:26) */
+/** The nodelist of one corosync.conf. `version` is `totem.config_version`. (spec/cluster/identity.mu:31) */
 export type NodelistFile = Rec & {
   readonly version: number
   readonly dynamic: boolean
@@ -76,7 +78,7 @@ export type NodelistFile = Rec & {
 
 /**
  * A member's knowledge of names. `witnessed` holds the machines that were members and may still run resources. `established`: its
- * daemon has been in a quorate cluster whose startup wait was over. (spec/cluster/identity.mu:30)
+ * daemon has been in a quorate cluster whose startup wait was over. (spec/cluster/identity.mu:35)
  */
 export type Naming = Rec & {
   readonly file: NodelistFile
@@ -86,7 +88,7 @@ export type Naming = Rec & {
 
 /**
  * Why a member must leave. `IdInUse`, `NameInUse`: another machine has its id or its name. `OutdatedFile`: a newer nodelist gives it
- * another name. (spec/cluster/identity.mu:34)
+ * another name. (spec/cluster/identity.mu:39)
  */
 export type Rejection =
   | Rec & { readonly kind: 'IdInUse'; readonly name: string }
@@ -147,21 +149,21 @@ const Block$ = maker<Block>('rule', 'values')
 const NodeEntry$ = maker<NodeEntry>('name', 'permanent', 'transient', 'failures', 'promotions', 'health', 'peer')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
-/** spec/cluster/identity.mu:36 */
+/** spec/cluster/identity.mu:41 */
 export function differ(one: NodeName, other: NodeName): boolean {
   return one.key !== other.key && !one.unnamed && !other.unnamed
 }
 
-/** spec/cluster/identity.mu:38 */
+/** spec/cluster/identity.mu:43 */
 export function ownNames(namings: SortedMap<NodeId, Naming>): SortedMap<NodeId, NodeName> {
-  return mapValues(namings, (naming, n) => valueAt(naming.file.names, n, '38:59'))
+  return mapValues(namings, (naming, n) => valueAt(naming.file.names, n, '43:59'))
 }
 
-/** The members that cannot stay on this ring. (spec/cluster/identity.mu:41) */
+/** The members that cannot stay on this ring. (spec/cluster/identity.mu:46) */
 export function rejections(namings: SortedMap<NodeId, Naming>): SortedMap<NodeId, Rejection> {
   let found: SortedMap<NodeId, Rejection> = emptyMap<NodeId, Rejection>()
   for (const n of keysOf(namings).items) {
-    const why = first(objectionsTo(n, valueAt(namings, n, '44:30'), valuesOf(dropKeys(namings, setOf<NodeId>([n])))))
+    const why = first(objectionsTo(n, valueAt(namings, n, '49:30'), valuesOf(dropKeys(namings, setOf<NodeId>([n])))))
     if (why !== null) {
       found = put(found, n, why)
     } else {}
@@ -180,11 +182,11 @@ export function rejections(namings: SortedMap<NodeId, Naming>): SortedMap<NodeId
   return found
 }
 
-/** spec/cluster/identity.mu:55 */
+/** spec/cluster/identity.mu:60 */
 export function objectionsTo(node: NodeId, naming: Naming, others: List<Naming>): List<Rejection> {
-  const own = valueAt(naming.file.names, node, '56:13')
+  const own = valueAt(naming.file.names, node, '61:13')
   const earlier = new List<NodeName>(
-    others.items.filter(o => has(o.witnessed, node)).map(o => valueAt(o.witnessed, node, '57:18')),
+    others.items.filter(o => has(o.witnessed, node)).map(o => valueAt(o.witnessed, node, '62:18')),
   )
   if (earlier.items.some(one => !differ(one, own))) {
     return List.of<Rejection>()
@@ -221,7 +223,7 @@ export function objectionsTo(node: NodeId, naming: Naming, others: List<Naming>)
   return found
 }
 
-/** Adds the candidates whose id and name are both free. (spec/cluster/identity.mu:72) */
+/** Adds the candidates whose id and name are both free. (spec/cluster/identity.mu:77) */
 export function withFreeNames(
   names: SortedMap<NodeId, NodeName>,
   candidates: SortedMap<NodeId, NodeName>,
@@ -239,7 +241,7 @@ export function withFreeNames(
 
 /**
  * The members of a new ring, and the absent machines that any of them has witnessed.
- * (spec/cluster/identity.mu:83)
+ * (spec/cluster/identity.mu:88)
  */
 export function allWitnessed(namings: SortedMap<NodeId, Naming>): SortedMap<NodeId, NodeName> {
   let names: SortedMap<NodeId, NodeName> = ownNames(namings)
@@ -251,7 +253,7 @@ export function allWitnessed(namings: SortedMap<NodeId, Naming>): SortedMap<Node
 
 /**
  * The name of each id. Where files of the same version disagree, the name in the CIB stays.
- * (spec/cluster/identity.mu:90)
+ * (spec/cluster/identity.mu:95)
  */
 export function agreedNames(
   witnessed: SortedMap<NodeId, NodeName>,
@@ -267,7 +269,7 @@ export function agreedNames(
       names,
       keepPairs(
         keepKeys(listed, keysOf(cib.hosts)),
-        (n, one) => keyOf(itemAt(cib.nodes, valueAt(cib.hosts, n, '96:77'), '96:67')) === one.key,
+        (n, one) => keyOf(itemAt(cib.nodes, valueAt(cib.hosts, n, '101:77'), '101:67')) === one.key,
       ),
     )
   }
@@ -277,18 +279,60 @@ export function agreedNames(
   return names
 }
 
-/** The ids to which a nodelist gives another name than the CIB. (spec/cluster/identity.mu:104) */
+/** The ids to which a nodelist gives another name than the CIB. (spec/cluster/identity.mu:109) */
 export function misnamed(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(keepKeys(names, keysOf(cib.hosts))).filter(
-      ([n, one]) => !one.unnamed && keyOf(itemAt(cib.nodes, valueAt(cib.hosts, n, '105:87'), '105:77')) !== one.key
+      ([n, one]) => !one.unnamed && keyOf(itemAt(cib.nodes, valueAt(cib.hosts, n, '110:87'), '110:77')) !== one.key
     ).map(([n, one]) => n),
   )
 }
 
 /**
+ * The nodes whose entry a correction would rename, although it belongs to their id alone.
+ * (spec/cluster/identity.mu:113)
+ */
+export function renamable(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, string> {
+  const differing = mapOf<NodeId, string>(
+    pairs(keepKeys(names, keysOf(cib.hosts))).filter(
+      ([n, one]) => !one.unnamed && itemAt(cib.nodes, valueAt(cib.hosts, n, '117:41'), '117:31').name !== one.name
+    ).map(([n, one]) => [n, one.name] as const),
+  )
+  if (size(differing) === 0) {
+    return emptyMap<NodeId, string>()
+  }
+  const places = entriesByNode(cib, names)
+  return keepPairs(differing, (n2, name2) => get(places, n2) === valueAt(cib.hosts, n2, '121:74'))
+}
+
+/** Marks the names that yield to those of the CIB. (spec/cluster/identity.mu:125) */
+export function withKept(
+  names: SortedMap<NodeId, NodeName>,
+  kept: SortedMap<NodeId, string>,
+): SortedMap<NodeId, NodeName> {
+  return merge(
+    names,
+    mapOf<NodeId, NodeName>(
+      pairs(keepKeys(names, keysOf(kept))).filter(([n, one]) => valueAt(kept, n, '126:82') === one.name).map(
+        ([n, one]) => [n, alter(one, { unnamed: true })] as const
+      ),
+    ),
+  )
+}
+
+/**
+ * The names that yield to those of the CIB, as a member has marked them in its file.
+ * (spec/cluster/identity.mu:129)
+ */
+export function keptIn(file2: NodelistFile): SortedMap<NodeId, string> {
+  return mapOf<NodeId, string>(
+    pairs(file2.names).filter(([n, one]) => one.unnamed).map(([n, one]) => [n, one.name] as const),
+  )
+}
+
+/**
  * The nodes that a reload would rename although they may run resources. Such a reload is refused.
- * (spec/cluster/identity.mu:108)
+ * (spec/cluster/identity.mu:132)
  */
 export function renamedWhileActive(
   cib: Seating,
@@ -304,30 +348,30 @@ export function renamedWhileActive(
 
 /**
  * The block of a node's attributes with those that the scheduler defines. The block of a standby by command precedes it.
- * (spec/cluster/identity.mu:112)
+ * (spec/cluster/identity.mu:136)
  */
 export function builtInBlock(entry: NodeEntry): number {
   return first(
     new List<number>(
-      indices(entry.permanent).items.filter(i => has(itemAt(entry.permanent, i, '113:64').values, '#uname')),
+      indices(entry.permanent).items.filter(i => has(itemAt(entry.permanent, i, '137:64').values, '#uname')),
     ),
   ) ??
     0
 }
 
-/** spec/cluster/identity.mu:114 */
+/** spec/cluster/identity.mu:138 */
 export function builtInsOf(entry: NodeEntry): SortedMap<string, Value> {
-  return itemAt(entry.permanent, builtInBlock(entry), '114:53').values
+  return itemAt(entry.permanent, builtInBlock(entry), '138:53').values
 }
 
-/** spec/cluster/identity.mu:115 */
+/** spec/cluster/identity.mu:139 */
 export function keyOf(entry: NodeEntry): string {
-  return valueAt(builtInsOf(entry), '#uname', '115:36').text
+  return valueAt(builtInsOf(entry), '#uname', '139:36').text
 }
 
 /**
  * The name that an entry has in the CIB's text, which a correction leaves as it is. It is empty for a new entry.
- * (spec/cluster/identity.mu:118)
+ * (spec/cluster/identity.mu:142)
  */
 export function writtenName(entry: NodeEntry): string {
   return (get(builtInsOf(entry), '#written') ?? textual(entry.name)).text
@@ -335,23 +379,23 @@ export function writtenName(entry: NodeEntry): string {
 
 /**
  * The entry of each id. Attributes belong to a machine, so an entry goes to the id that has its name. Failing that, it stays with its id.
- * (spec/cluster/identity.mu:121)
+ * (spec/cluster/identity.mu:145)
  */
 export function entriesByNode(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, number> {
   const byKey = mapOf<string, number>(
-    indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '122:23')), h] as const),
+    indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '146:23')), h] as const),
   )
   const listed = setOf<string>(names.values.map(one => one.key))
   let places: SortedMap<NodeId, number> = mapOf<NodeId, number>(
     pairs(names).filter(
       ([n, one2]) => has(byKey, one2.key) &&
-        isSatellite(itemAt(cib.nodes, valueAt(byKey, one2.key, '127:54'), '127:44')) === one2.satellite
-    ).map(([n, one2]) => [n, valueAt(byKey, one2.key, '125:8')] as const),
+        isSatellite(itemAt(cib.nodes, valueAt(byKey, one2.key, '151:54'), '151:44')) === one2.satellite
+    ).map(([n, one2]) => [n, valueAt(byKey, one2.key, '149:8')] as const),
   )
   for (const [n2, h2] of pairs(dropKeys(cib.hosts, keysOf(places)))) {
     const sameKind = !has(names, n2) ||
-      valueAt(names, n2, '130:38').satellite === isSatellite(itemAt(cib.nodes, h2, '130:72'))
-    if (sameKind && !has(listed, keyOf(itemAt(cib.nodes, h2, '131:27'))) && !includes(valuesOf(places), h2)) {
+      valueAt(names, n2, '154:38').satellite === isSatellite(itemAt(cib.nodes, h2, '154:72'))
+    if (sameKind && !has(listed, keyOf(itemAt(cib.nodes, h2, '155:27'))) && !includes(valuesOf(places), h2)) {
       places = put(places, n2, h2)
     }
   }
@@ -361,30 +405,30 @@ export function entriesByNode(cib: Seating, names: SortedMap<NodeId, NodeName>):
 /**
  * The CIB's nodes, with one entry for each id and the right name in each. An entry that belongs to no id is dropped, since it could
  * be neither reached nor fenced. The `required` nodes are added if they are missing.
- * (spec/cluster/identity.mu:138)
+ * (spec/cluster/identity.mu:162)
  */
 export function reconciled(cib: Seating, names: SortedMap<NodeId, NodeName>, required: SortedSet<NodeId>): Seating {
   const places = entriesByNode(cib, names)
-  let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '140:22'))
+  let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '164:22'))
   for (const [n, one] of pairs(keepKeys(names, union(union(keysOf(places), keysOf(cib.hosts)), required)))) {
     if (!has(places, n)) {
       entries = put(entries, n, renamed(blankEntry(cib.nodes, one.satellite), one))
     } else if (get(cib.hosts, n) !== get(places, n) ||
-      !one.unnamed && valueAt(entries, n, '144:74').name !== one.name) {
-      entries = put(entries, n, renamed(valueAt(entries, n, '145:29'), one))
+      !one.unnamed && valueAt(entries, n, '168:74').name !== one.name) {
+      entries = put(entries, n, renamed(valueAt(entries, n, '169:29'), one))
     }
   }
-  if (size(entries) === size(cib.nodes) && same(entries, mapValues(cib.hosts, h2 => itemAt(cib.nodes, h2, '148:59')))) {
+  if (size(entries) === size(cib.nodes) && same(entries, mapValues(cib.hosts, h2 => itemAt(cib.nodes, h2, '172:59')))) {
     return cib
   }
   const order = new List<NodeId>(sortBy(pairs(entries), ([n2, entry]) => [keyOf(entry)]).map(([n2, entry]) => n2))
   return Seating$({
-    nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '152:30'))),
-    hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '152:67'), h3] as const)),
+    nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '176:30'))),
+    hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '176:67'), h3] as const)),
   })
 }
 
-/** spec/cluster/identity.mu:155 */
+/** spec/cluster/identity.mu:179 */
 export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
   let entry: NodeEntry = alter(given2, { name: now.name })
   const block = builtInBlock(given2)
@@ -392,7 +436,7 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
     permanent: replaceAt(
       entry.permanent,
       block,
-      alter(itemAt(entry.permanent, block, '158:3'), {
+      alter(itemAt(entry.permanent, block, '182:3'), {
         values: merge(
           builtInsOf(given2),
           mapOf<string, Value>(
@@ -400,13 +444,13 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
           ),
         ),
       }),
-      '158:3',
+      '182:3',
     ),
   })
   return entry
 }
 
-/** spec/cluster/identity.mu:163 */
+/** spec/cluster/identity.mu:187 */
 export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEntry {
   let builtIns: SortedMap<string, Value> = mapOf<string, Value>([['#kind', textual('cluster')]])
   if (satellite) {
@@ -430,7 +474,7 @@ export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEnt
   })
 }
 
-/** spec/cluster/identity.mu:183 */
+/** spec/cluster/identity.mu:207 */
 export function textual(given2: string): Value {
   return Value$({ text: given2, truth: null, score: null, ms: null, number: null, thousandths: null })
 }

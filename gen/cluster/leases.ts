@@ -428,7 +428,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '1dd3d7564cbb85ddbd24251ea9630e827ad2c02539ace0c528224200c05013d9',
+  hash: '07ecf628416d572a6463969b437fc7dc52ed160c752e685219f1bdae1a49ab19',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -561,7 +561,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '41b144b4aeaeec9e5c718af8459a2950207797be223477e46da6311190f827a0',
+  hash: 'afe368f3e08ab9c0dc0482dc28f94946c9dcf6b99a927b692701fa353a41bce4',
   config: settings.fields,
   phases: [],
   state: rules.state,

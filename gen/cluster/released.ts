@@ -51,7 +51,7 @@ export const timelyExpiryProtocol: number = 8
 export function withoutDoubtfulStarts(
   steps: SortedMap<number, Step>,
   work: Work_,
-  demoting: boolean,
+  demoting: boolean = false,
 ): SortedMap<number, Step> {
   return work.options.policy === 'DemoteAll' && !demoting ? steps : withoutUnsafeRecoveries(steps, work)
 }

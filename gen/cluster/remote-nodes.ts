@@ -1399,7 +1399,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'eaf4d555420a1ba1c47b4d2a953a40a9b06f5d66529a1a5532a1608a8c83ba9d',
+  hash: '26091829fe6b1cd64810cb31266ac00efe8fcc42251874d3b3a35046d5d476c9',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

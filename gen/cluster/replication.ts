@@ -58,8 +58,11 @@ import {
   type Rejection,
   agreedNames,
   allWitnessed,
+  keptIn,
   reconciled,
   rejections,
+  renamable,
+  withKept,
 } from '../cluster/identity.ts'
 import {
   type Announce,
@@ -144,10 +147,14 @@ import {
   DescriptionShape,
   type HomeLoaded,
   HomeLoadedShape,
+  type KeptNamesLoaded,
+  KeptNamesLoadedShape,
   type NodesCorrected,
   NodesCorrectedShape,
   type SaveHome,
   SaveHomeShape,
+  type SaveKeptNames,
+  SaveKeptNamesShape,
   type SupplyCib,
   SupplyCibShape,
   type TurnedAway,
@@ -187,6 +194,7 @@ import {
   commitProtocol,
   foundingProtocol,
   identityProtocol,
+  keptNamesProtocol,
   oldestProtocol,
   protocolVersion,
 } from '../cluster/versions.ts'
@@ -236,25 +244,25 @@ const { int, itemAt, max, maxOf, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:45)
+ * them. (spec/cluster/replication.mu:46)
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:49) */
+/** From the store, at startup. (spec/cluster/replication.mu:50) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:51) */
+/** To the store. (spec/cluster/replication.mu:52) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:53)
+ * (spec/cluster/replication.mu:54)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:56)
+ * (spec/cluster/replication.mu:57)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
@@ -266,7 +274,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:87)
+ * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:91)
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -278,7 +286,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:97) */
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:101) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean; readonly protocol: number }
 
 export const StoredShape: RecordShape = {
@@ -352,6 +360,7 @@ const Barrier$ = maker<Order>('kind')
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const HomeLoaded$ = maker<HomeLoaded>('kind', 'home')
 const CommitStateLoaded$ = maker<CommitStateLoaded>('kind', 'commit')
+const KeptNamesLoaded$ = maker<KeptNamesLoaded>('kind', 'kept')
 const Ring$ = maker<Ring>('rep', 'seq')
 const SpaceReport$ = maker<CibWord>('kind', 'ring', 'asker', 'id', 'enough')
 const Announce$ = maker<Announce>('kind', 'word')
@@ -377,6 +386,7 @@ const SpaceWanted$ = maker<CibWord>('kind', 'ring', 'id', 'bytes')
 const CheckStored$ = maker<CheckStored>('kind', 'request')
 const NoSpace$ = maker<NoSpace>('kind', 'id', 'node', 'refused')
 const SaveHome$ = maker<SaveHome>('kind', 'home')
+const SaveKeptNames$ = maker<SaveKeptNames>('kind', 'kept')
 const Naming$ = maker<Naming>('file', 'witnessed', 'established')
 const Introduction$ = maker<CibWord>('kind', 'ring', 'naming', 'folder', 'revision')
 const TurnedAway$ = maker<TurnedAway>('kind', 'node', 'why')
@@ -409,28 +419,28 @@ export const mostDiscarded: number = 8
 
 /**
  * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:59)
+ * (spec/cluster/replication.mu:60)
  */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:60 */
+/** spec/cluster/replication.mu:61 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:100) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:104) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '103:13')
+    const h = valueAt(cluster.hosts, n, '107:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '104:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '108:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -438,10 +448,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '105:84').permanent,
+              itemAt(cluster.cib.nodes, h, '109:84').permanent,
             ),
           }),
-          '104:5',
+          '108:5',
         ),
       }),
     })
@@ -449,16 +459,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:111) */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:115) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '115:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '119:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:119) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:123) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -466,7 +476,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:127) */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:131) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -478,7 +488,7 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   return patched(cluster, source2, compiled)
 }
 
-/** spec/cluster/replication.mu:133 */
+/** spec/cluster/replication.mu:137 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -491,6 +501,7 @@ export interface CibStoreState {
   readonly stored: Stored | null
   readonly recordedHome: Home | null
   readonly recordedCommit: CommitState | null
+  readonly recordedNames: SortedMap<NodeId, string>
   readonly armed: SortedSet<Named>
 }
 
@@ -504,6 +515,7 @@ function freshOfCibStore(): CibStoreState {
     stored: null,
     recordedHome: null,
     recordedCommit: null,
+    recordedNames: emptyMap<NodeId, string>(),
     armed: emptySet(),
   }
 }
@@ -514,6 +526,7 @@ function copyOfCibStore(state: CibStoreState): Open<CibStoreState> {
     stored: state.stored,
     recordedHome: state.recordedHome,
     recordedCommit: state.recordedCommit,
+    recordedNames: state.recordedNames,
     armed: state.armed,
   }
 }
@@ -522,13 +535,14 @@ function copyOfCibStore(state: CibStoreState): Open<CibStoreState> {
 function reactOfCibStore(name: string): Reaction<CibStoreWork> {
   return match<string, Reaction<CibStoreWork>>(name)
     .with('start', () => x => onStart(x))
+    .with('SaveKeptNames', () => (x, { body }) => onSaveKeptNames(x, body as SaveKeptNames))
     .with('SaveCommitState', () => (x, { body }) => onSaveCommitState(x, body as SaveCommitState))
     .with('SaveHome', () => (x, { body }) => onSaveHome(x, body as SaveHome))
     .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:69 */
+/** spec/cluster/replication.mu:71 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
@@ -540,24 +554,33 @@ function onStart(x: CibStoreWork): void {
   if (commit !== null) {
     x.emit(CommitStateLoaded$({ kind: 'CommitStateLoaded', commit }))
   } else {}
+  if (x.asked(0, size(state.recordedNames) !== 0)) {
+    x.emit(KeptNamesLoaded$({ kind: 'KeptNamesLoaded', kept: state.recordedNames }))
+  }
 }
 
-/** spec/cluster/replication.mu:74 */
+/** spec/cluster/replication.mu:77 */
+function onSaveKeptNames(x: CibStoreWork, { kept }: SaveKeptNames): void {
+  const { state } = x
+  state.recordedNames = x.wrote(1, kept)
+}
+
+/** spec/cluster/replication.mu:78 */
 function onSaveCommitState(x: CibStoreWork, { commit }: SaveCommitState): void {
   const { state } = x
-  state.recordedCommit = x.wrote(0, commit)
+  state.recordedCommit = x.wrote(2, commit)
 }
 
-/** spec/cluster/replication.mu:75 */
+/** spec/cluster/replication.mu:79 */
 function onSaveHome(x: CibStoreWork, { home }: SaveHome): void {
   const { state } = x
-  state.recordedHome = x.wrote(1, home)
+  state.recordedHome = x.wrote(3, home)
 }
 
-/** spec/cluster/replication.mu:76 */
+/** spec/cluster/replication.mu:80 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
-  state.stored = x.wrote(2, now)
+  state.stored = x.wrote(4, now)
 }
 
 const settingsOfCibStore: Settings<CibStoreConfig> = {
@@ -567,9 +590,11 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 74, column: 32, text: 'recordedCommit := commit', field: 'recordedCommit' },
-  /* 1 */ { kind: 'assign', file, line: 75, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
-  /* 2 */ { kind: 'assign', file, line: 76, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'if', file, line: 75, column: 8, text: 'recordedNames != {}' },
+  /* 1 */ { kind: 'assign', file, line: 77, column: 28, text: 'recordedNames := kept', field: 'recordedNames' },
+  /* 2 */ { kind: 'assign', file, line: 78, column: 32, text: 'recordedCommit := commit', field: 'recordedCommit' },
+  /* 3 */ { kind: 'assign', file, line: 79, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 4 */ { kind: 'assign', file, line: 80, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -577,6 +602,7 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
     { name: 'stored', shape: { kind: 'option', of: StoredShape }, durable: true },
     { name: 'recordedHome', shape: { kind: 'option', of: HomeShape }, durable: true },
     { name: 'recordedCommit', shape: { kind: 'option', of: CommitStateShape }, durable: true },
+    { name: 'recordedNames', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: true },
   ],
   fresh: freshOfCibStore,
   react: reactOfCibStore,
@@ -585,25 +611,25 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:63)
+ * (spec/cluster/replication.mu:64)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, {
-  hears: SaveCommitState | SaveHome | SaveCib,
-  emits: CibLoaded | HomeLoaded | CommitStateLoaded,
+  hears: SaveKeptNames | SaveCommitState | SaveHome | SaveCib,
+  emits: CibLoaded | HomeLoaded | CommitStateLoaded | KeptNamesLoaded,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '853f89df1c0fa49322c0e6ef6d0e35053b4ef02d693ec0bc62456e5f633f479a',
+  hash: '328535867e4b9702fe64e86c9efb38e8813dd4397ea017019f5a3c8fe2e3d6e4',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
   timers: [],
   receives: [],
-  hears: [SaveCommitStateShape, SaveHomeShape, SaveCibShape],
+  hears: [SaveKeptNamesShape, SaveCommitStateShape, SaveHomeShape, SaveCibShape],
   sends: [],
-  emits: [CibLoadedShape, HomeLoadedShape, CommitStateLoadedShape],
+  emits: [CibLoadedShape, HomeLoadedShape, CommitStateLoadedShape, KeptNamesLoadedShape],
   sites: sitesOfCibStore,
   rules: rulesOfCibStore,
   configure: (self, given) => configure(settingsOfCibStore, self, given),
@@ -664,6 +690,7 @@ export interface ReplicatorState {
   /** These two are as in `Naming`. While a ring acts, all its members have witnessed the same. */
   readonly established: boolean
   readonly witnessed: SortedMap<NodeId, NodeName>
+  readonly keptNames: SortedMap<NodeId, string>
   /** The members' introductions on this ring. */
   readonly namings: SortedMap<NodeId, Naming>
   readonly folders: SortedMap<NodeId, Provenance>
@@ -719,6 +746,7 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     home: null,
     established: false,
     witnessed: emptyMap<NodeId, NodeName>(),
+    keptNames: emptyMap<NodeId, string>(),
     namings: emptyMap<NodeId, Naming>(),
     folders: emptyMap<NodeId, Provenance>(),
     revisions: emptyMap<NodeId, Revision>(),
@@ -761,6 +789,7 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     home: state.home,
     established: state.established,
     witnessed: state.witnessed,
+    keptNames: state.keptNames,
     namings: state.namings,
     folders: state.folders,
     revisions: state.revisions,
@@ -801,6 +830,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('SpaceChecked', () => (x, { body }) => onSpaceChecked(x, body as SpaceChecked))
     .with('StoredChecked', () => (x, { body }) => onStoredChecked(x, body as StoredChecked))
     .with('HomeLoaded', () => (x, { body }) => onHomeLoaded(x, body as HomeLoaded))
+    .with('KeptNamesLoaded', () => (x, { body }) => onKeptNamesLoaded(x, body as KeptNamesLoaded))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('Described', () => (x, { body }) => onDescribed(x, body as Described))
     .with('RosterIs', () => (x, { body }) => onRosterIs(x, body as RosterIs))
@@ -843,12 +873,12 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu:45 */
 function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
   const { config, state } = x
-  if (!x.asked(106, full !== state.diskFull)) return x.refuse(106) // the value is unchanged
-  state.diskFull = x.wrote(107, full)
-  if (x.asked(108, size(state.replicas) !== 0)) {
+  if (!x.asked(111, full !== state.diskFull)) return x.refuse(111) // the value is unchanged
+  state.diskFull = x.wrote(112, full)
+  if (x.asked(113, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(109, config.awaitsSaves && !full && state.phase === 'Accepting')) {
+  if (x.asked(114, config.awaitsSaves && !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -864,8 +894,8 @@ function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): v
 /** spec/cluster/replication/storage.mu:89 */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(110, same(request.ring, state.synced))) return x.refuse(110) // the input is from an earlier ring
-  if (x.asked(111, stored)) {
+  if (!x.asked(115, same(request.ring, state.synced))) return x.refuse(115) // the input is from an earlier ring
+  if (x.asked(116, stored)) {
     x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
   } else {
     x.emit(Announce$({
@@ -875,53 +905,72 @@ function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked):
   }
 }
 
-/** spec/cluster/replication/introductions.mu:63 */
+/** spec/cluster/replication/introductions.mu:67 */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(112, stored)
+  state.home = x.wrote(117, stored)
 }
 
-/** spec/cluster/replication/introductions.mu:64 */
+/** spec/cluster/replication/introductions.mu:68 */
+function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
+  const { state } = x
+  state.keptNames = x.wrote(118, kept)
+}
+
+/** spec/cluster/replication/introductions.mu:69 */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
-  if (x.asked(113, state.description !== null || config.tracksCommits)) {
-    state.hasQuorum = x.wrote(114, quorate)
+  if (x.asked(119, state.description !== null || config.tracksCommits)) {
+    state.hasQuorum = x.wrote(120, quorate)
   }
   recordUse(x)
 }
 
-/** spec/cluster/replication/introductions.mu:68 */
+/** spec/cluster/replication/introductions.mu:73 */
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
-  state.description = x.wrote(115, now)
-  if (x.asked(116, state.established)) {
+  if (x.asked(
+    121,
+    state.description === null && state.home === null && size(state.loaded) !== 0 && revision(x).ring.seq > 0,
+  )) {
+    keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
+  }
+  state.description = x.wrote(122, now)
+  keepNames(
+    x,
+    keepPairs(
+      keepKeys(state.keptNames, keysOf(now.file.names)),
+      (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:79:79').name === name2,
+    ),
+  )
+  if (x.asked(123, state.established)) {
     recordHome(x)
   }
   if (x.asked(
-    117,
+    124,
     has(state.namings, self) &&
-      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:71:28').file, ownFile(x, now)),
+      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:81:28').file, ownFile(x, now)),
   )) {
     introduce(x)
   }
 }
 
-/** spec/cluster/replication/introductions.mu:73 */
+/** spec/cluster/replication/introductions.mu:83 */
 function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
   const { state } = x
-  if (!x.asked(118, state.description !== null)) return x.refuse(118) // names are taken as given
-  state.witnessed = x.wrote(119, keepKeys(state.witnessed, roster.active))
+  if (!x.asked(125, state.description !== null)) return x.refuse(125) // names are taken as given
+  state.witnessed = x.wrote(126, keepKeys(state.witnessed, roster.active))
   // the cluster is starting, or its home is recorded
-  if (!x.asked(120, roster.quorate && roster.started && !state.established)) return x.refuse(120)
-  state.established = x.wrote(121, true)
+  if (!x.asked(127, roster.quorate && roster.started && !state.established)) return x.refuse(127)
+  state.established = x.wrote(128, true)
   recordHome(x)
 }
 
-/** spec/cluster/replication/introductions.mu:166 */
+/** spec/cluster/replication/introductions.mu:191 */
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(122, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(122)
+  if (!x.asked(129, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(129)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -942,8 +991,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { config, state } = x
-  if (x.asked(123, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(124, alter(commit, { restored: config.awaitsSaves }))
+  if (x.asked(130, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(131, alter(commit, { restored: config.awaitsSaves }))
   }
 }
 
@@ -951,13 +1000,13 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(125, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(125)
+  if (!x.asked(132, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(132)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(126, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(127, drop(state.unsavedRevocations, 1))
-        if (x.asked(128, stored)) {
+      if (x.asked(133, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(134, drop(state.unsavedRevocations, 1))
+        if (x.asked(135, stored)) {
           reportApplied(x, request, false)
         } else {
           reportNotStored(x, request)
@@ -972,9 +1021,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(129, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(130, drop(state.unsavedRevisions, 1))
-        if (x.asked(131, stored)) {
+      if (x.asked(136, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(137, drop(state.unsavedRevisions, 1))
+        if (x.asked(138, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -988,23 +1037,23 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   }
 }
 
-/** spec/cluster/replication.mu:191 */
+/** spec/cluster/replication.mu:195 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(132, stored !== null)) return x.refuse(132) // no CIB is stored, so the initial one applies
+  if (!x.asked(139, stored !== null)) return x.refuse(139) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(133, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(134, stored.discarded)
+    state.loaded = x.wrote(140, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(141, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
-/** spec/cluster/replication.mu:197 */
+/** spec/cluster/replication.mu:201 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(135, size(state.loaded) === 0)) return x.refuse(135) // a stored CIB was loaded
+  if (!x.asked(142, size(state.loaded) === 0)) return x.refuse(142) // a stored CIB was loaded
   state.loaded = x.wrote(
-    136,
+    143,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1018,29 +1067,29 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:220 */
+/** spec/cluster/replication.mu:224 */
 function onTransitional(x: ReplicatorWork): void {
-  x.become(137, 'Syncing')
+  x.become(144, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:221 */
+/** spec/cluster/replication.mu:225 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(138, 'Syncing')
-  state.synced = x.wrote(139, ring)
-  state.replicas = x.wrote(140, members)
-  state.offers = x.wrote(141, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(142, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(143, emptyMap<NodeId, List<Revision>>())
-  state.fullDisks = x.wrote(144, emptySet<NodeId>())
+  x.become(145, 'Syncing')
+  state.synced = x.wrote(146, ring)
+  state.replicas = x.wrote(147, members)
+  state.offers = x.wrote(148, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(149, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(150, emptyMap<NodeId, List<Revision>>())
+  state.fullDisks = x.wrote(151, emptySet<NodeId>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(145, isPerishable(p.order))) {
+    if (x.asked(152, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        146,
+        153,
         put(
           state.pending,
           id,
@@ -1051,14 +1100,14 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:239 */
+/** spec/cluster/replication.mu:243 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(147, same(ring, state.synced))) return x.refuse(147) // the input is from an earlier ring
-  if (x.asked(148, state.diskFull)) {
+  if (!x.asked(154, same(ring, state.synced))) return x.refuse(154) // the input is from an earlier ring
+  if (x.asked(155, state.diskFull)) {
     reportDisk(x)
   }
-  if (x.asked(149, config.comparesDigests)) {
+  if (x.asked(156, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1078,61 +1127,61 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:250 */
+/** spec/cluster/replication.mu:254 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(150, same(ring, state.synced))) {
-        state.digests = x.wrote(151, put(state.digests, from2, digest))
+      if (x.asked(157, same(ring, state.synced))) {
+        state.digests = x.wrote(158, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(152, same(ring2, state.synced))) {
+      if (x.asked(159, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          153,
+          160,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(154, subset(state.replicas, keysOf(state.offers)))) return x.refuse(154)
-        state.protocol = x.wrote(155, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '256:21'))
+        if (!x.asked(161, subset(state.replicas, keysOf(state.offers)))) return x.refuse(161)
+        state.protocol = x.wrote(162, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '260:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(156, state.protocol >= oldestProtocol)) return x.refuse(156)
+        if (!x.asked(163, state.protocol >= oldestProtocol)) return x.refuse(163)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
         const admitted = admitMembers(x)
-        if (x.asked(157, admitted && allHaveIt(x))) {
+        if (x.asked(164, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), false)
-        } else if (x.asked(158, admitted && self === newest(x))) {
+        } else if (x.asked(165, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(159, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(166, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(160, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(167, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(161, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(168, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(162, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(163, false)
+      if (x.asked(169, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(170, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, isForeignTo(x, from2))
         break matched
@@ -1140,49 +1189,49 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring6, commit: theirs3 } = msg
-      if (x.asked(164, same(ring6, state.synced))) {
-        state.commitOffers = x.wrote(165, put(state.commitOffers, from2, theirs3))
+      if (x.asked(171, same(ring6, state.synced))) {
+        state.commitOffers = x.wrote(172, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring7, revision: theirs4 } = msg
-      if (x.asked(166, same(ring7, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(173, same(ring7, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(167, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(174, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(168, state.phase === 'Accepting')) {
+      if (x.asked(175, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(169, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(176, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring8, asker: asker2, id: id3 } = msg
-      if (x.asked(170, isOwnRequest(x, ring8, asker2, id3))) {
+      if (x.asked(177, isOwnRequest(x, ring8, asker2, id3))) {
         failForSpace(x, id3, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskReport') {
       const { ring: ring9, full } = msg
-      if (x.asked(171, same(ring9, state.synced))) {
+      if (x.asked(178, same(ring9, state.synced))) {
         state.fullDisks = x.wrote(
-          172,
+          179,
           full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
         )
         break matched
@@ -1190,7 +1239,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'SpaceWanted') {
       const { ring: ring10, id: id4, bytes } = msg
-      if (x.asked(173, same(ring10, state.synced))) {
+      if (x.asked(180, same(ring10, state.synced))) {
         x.emit(CheckSpace$({
           kind: 'CheckSpace',
           request: RequestKey$({ ring: ring10, asker: from2, id: id4 }),
@@ -1201,7 +1250,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'SpaceReport') {
       const { ring: ring11, asker: asker3, id: id5, enough } = msg
-      if (x.asked(174, isOwnRequest(x, ring11, asker3, id5))) {
+      if (x.asked(181, isOwnRequest(x, ring11, asker3, id5))) {
         countSpace(x, id5, from2, enough)
         break matched
       }
@@ -1215,20 +1264,20 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:302)
+ * (spec/cluster/replication.mu:306)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(175, state.phase === 'Syncing')) {
+  if (x.asked(182, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(176, 'Accepting')
-  state.writable = x.wrote(177, quorate)
-  if (!x.asked(178, quorate)) return x.refuse(178) // nothing changes without quorum
-  state.served = x.wrote(179, true)
-  if (x.asked(180, revision(x).ring.seq === 0)) {
+  x.become(183, 'Accepting')
+  state.writable = x.wrote(184, quorate)
+  if (!x.asked(185, quorate)) return x.refuse(185) // nothing changes without quorum
+  state.served = x.wrote(186, true)
+  if (x.asked(187, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -1239,19 +1288,19 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:321 */
+/** spec/cluster/replication.mu:325 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(181, !has(keysOf(state.pending), id))) return x.refuse(181) // the request is already pending
-  if (x.asked(182, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
+  if (!x.asked(188, !has(keysOf(state.pending), id))) return x.refuse(188) // the request is already pending
+  if (x.asked(189, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  if (x.asked(183, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(190, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    184,
+    191,
     put(
       state.pending,
       id,
@@ -1266,20 +1315,20 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
       }),
     ),
   )
-  if (x.asked(185, state.phase === 'Accepting')) {
+  if (x.asked(192, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(186, isPerishable(order))) {
+  } else if (x.asked(193, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:335 */
+/** spec/cluster/replication.mu:339 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(187, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(194, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:461) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:465) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
@@ -1382,7 +1431,7 @@ function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: bool
   answer(x, id, false)
 }
 
-/** spec/cluster/replication/introductions.mu:80 */
+/** spec/cluster/replication/introductions.mu:90 */
 function recordHome(x: ReplicatorWork): void {
   const { state } = x
   if (!x.asked(7, state.description !== null)) return // the value is unchanged
@@ -1394,21 +1443,52 @@ function recordHome(x: ReplicatorWork): void {
   } else {}
 }
 
-/** spec/cluster/replication/introductions.mu:106 */
-function forgetIntroductions(x: ReplicatorWork): void {
+/** spec/cluster/replication/introductions.mu:95 */
+function keepNames(x: ReplicatorWork, now: SortedMap<NodeId, string>): void {
   const { state } = x
-  state.namings = x.wrote(10, emptyMap<NodeId, Naming>())
-  state.folders = x.wrote(11, emptyMap<NodeId, Provenance>())
-  state.revisions = x.wrote(12, emptyMap<NodeId, Revision>())
-  state.names = x.wrote(13, emptyMap<NodeId, NodeName>())
-  state.outsiders = x.wrote(14, emptySet<NodeId>())
-  state.wantsCib = x.wrote(15, false)
+  if (!x.asked(10, !same(now, state.keptNames))) return // the value is unchanged
+  state.keptNames = x.wrote(11, now)
+  x.emit(SaveKeptNames$({ kind: 'SaveKeptNames', kept: now }))
 }
 
-/** spec/cluster/replication/introductions.mu:114 */
+/**
+ * A ring of an earlier protocol keeps every name of its CIB. A later one keeps only those that its members have brought.
+ * (spec/cluster/replication/introductions.mu:101)
+ */
+function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
+  const { state } = x
+  if (!x.asked(12, state.description !== null)) return // names are taken as given
+  const own = state.description
+  if (own !== null) {
+    const differing = renamable(mappingOf(cluster), own.file.names)
+    keepNames(
+      x,
+      !identifies(x)
+        ? differing
+        : keepPairs(
+            keepKeys(differing, keysOf(state.names)),
+            (n, name2) => valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:106:67').unnamed &&
+              valueAt(state.names, n, 'spec/cluster/replication/introductions.mu:106:88').name === name2,
+          ),
+    )
+  } else {}
+}
+
+/** spec/cluster/replication/introductions.mu:131 */
+function forgetIntroductions(x: ReplicatorWork): void {
+  const { state } = x
+  state.namings = x.wrote(13, emptyMap<NodeId, Naming>())
+  state.folders = x.wrote(14, emptyMap<NodeId, Provenance>())
+  state.revisions = x.wrote(15, emptyMap<NodeId, Revision>())
+  state.names = x.wrote(16, emptyMap<NodeId, NodeName>())
+  state.outsiders = x.wrote(17, emptySet<NodeId>())
+  state.wantsCib = x.wrote(18, false)
+}
+
+/** spec/cluster/replication/introductions.mu:139 */
 function introduce(x: ReplicatorWork): void {
   const { state } = x
-  if (!x.asked(16, state.description !== null)) return // names are taken as given
+  if (!x.asked(19, state.description !== null)) return // names are taken as given
   const own = state.description
   if (own !== null) {
     const naming = Naming$({ file: ownFile(x, own), witnessed: state.witnessed, established: state.established })
@@ -1427,7 +1507,7 @@ function introduce(x: ReplicatorWork): void {
 
 /**
  * A later introduction on the same ring follows a reload. One that arrives during the exchange of status counts from the next change.
- * (spec/cluster/replication/introductions.mu:122)
+ * (spec/cluster/replication/introductions.mu:147)
  */
 function noteIntroduction(
   x: ReplicatorWork,
@@ -1437,29 +1517,29 @@ function noteIntroduction(
   theirs: Revision,
 ): void {
   const { state } = x
-  state.namings = x.wrote(17, put(state.namings, member, naming))
-  if (x.asked(18, !has(state.folders, member))) {
-    state.folders = x.wrote(19, put(state.folders, member, folder))
-    state.revisions = x.wrote(20, put(state.revisions, member, theirs))
+  state.namings = x.wrote(20, put(state.namings, member, naming))
+  if (x.asked(21, !has(state.folders, member))) {
+    state.folders = x.wrote(22, put(state.folders, member, folder))
+    state.revisions = x.wrote(23, put(state.revisions, member, theirs))
   }
   // the CIB cannot change now
-  if (!x.asked(21, state.phase === 'Accepting' && state.writable && identifies(x))) return
+  if (!x.asked(24, state.phase === 'Accepting' && state.writable && identifies(x))) return
   agreeOnNames(x, configuration(x).cluster)
-  if (x.asked(22, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
+  if (x.asked(25, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
     reviseCorrected(x, configuration(x))
   }
 }
 
 /**
  * Applies the rules to the complete round. Returns whether the members can go on to choose a configuration.
- * (spec/cluster/replication/introductions.mu:134)
+ * (spec/cluster/replication/introductions.mu:159)
  */
 function admitMembers(x: ReplicatorWork): boolean {
   const { self, state } = x
-  if (x.asked(23, !identifies(x))) {
-    state.witnessed = x.wrote(24, dropKeys(state.witnessed, state.replicas))
+  if (x.asked(26, !identifies(x))) {
+    state.witnessed = x.wrote(27, dropKeys(state.witnessed, state.replicas))
     state.wantsCib = x.wrote(
-      25,
+      28,
       state.folders.values.some(one => one.holding === 'LostCib' || hasMoved(one)) &&
         state.offers.values.every(offer => offer.revision.ring.seq === 0),
     )
@@ -1468,23 +1548,23 @@ function admitMembers(x: ReplicatorWork): boolean {
     for (const [node, why] of pairs(rejected)) {
       x.emit(TurnedAway$({ kind: 'TurnedAway', node, why }))
     }
-    if (x.asked(26, has(rejected, self))) {
+    if (x.asked(29, has(rejected, self))) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
-    if (x.asked(27, size(rejected) !== 0)) {
+    if (x.asked(30, size(rejected) !== 0)) {
       return false
     }
-    state.witnessed = x.wrote(28, allWitnessed(state.namings))
+    state.witnessed = x.wrote(31, allWitnessed(state.namings))
     const listed = max(
       new List<number>(
         state.namings.values.map(
           m => size(new List<NodeId>(pairs(m.file.names).filter(([n, one2]) => !one2.satellite).map(([n, one2]) => n)))
         ),
       ),
-      'spec/cluster/replication/introductions.mu:146:20',
+      'spec/cluster/replication/introductions.mu:171:20',
     )
     state.outsiders = x.wrote(
-      29,
+      32,
       without(
         state.replicas,
         rightful(
@@ -1495,17 +1575,17 @@ function admitMembers(x: ReplicatorWork): boolean {
       ),
     )
     state.offers = x.wrote(
-      30,
+      33,
       mapValues(
         state.offers,
         (offer2, n3) => alter(offer2, {
-          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:148:45'),
+          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:173:45'),
         }),
       ),
     )
-    state.wantsCib = x.wrote(31, same(state.outsiders, state.replicas))
+    state.wantsCib = x.wrote(34, same(state.outsiders, state.replicas))
   }
-  if (x.asked(32, state.wantsCib)) {
+  if (x.asked(35, state.wantsCib)) {
     x.emit(CibWanted$({ kind: 'CibWanted' }))
   }
   return !state.wantsCib
@@ -1513,7 +1593,7 @@ function admitMembers(x: ReplicatorWork): boolean {
 
 /**
  * Preserves this node's configuration for the operator, and has the other machines forget what they stored with it.
- * (spec/cluster/replication/introductions.mu:160)
+ * (spec/cluster/replication/introductions.mu:185)
  */
 function setAside(x: ReplicatorWork): void {
   const { state } = x
@@ -1522,22 +1602,28 @@ function setAside(x: ReplicatorWork): void {
   recordHome(x)
 }
 
-/** spec/cluster/replication/introductions.mu:195 */
+/** spec/cluster/replication/introductions.mu:220 */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
-  if (!x.asked(33, identifies(x))) return // the ring takes the CIB's names as given
+  if (!x.asked(36, identifies(x))) return // the ring takes the CIB's names as given
   state.names = x.wrote(
-    34,
+    37,
     agreedNames(state.witnessed, new List<NodelistFile>(state.namings.values.map(m => m.file)), mappingOf(cluster)),
   )
-  state.joining = x.wrote(35, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
+  if (x.asked(38, state.protocol >= keptNamesProtocol)) {
+    for (const m2 of state.namings.values) {
+      state.names = x.wrote(39, withKept(state.names, keptIn(m2.file)))
+    }
+  }
+  state.joining = x.wrote(40, state.namings.values.some(m3 => m3.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
-/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:209) */
+/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:237) */
 function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
-  if (x.asked(36, !same(now, given2))) {
+  noteKeptNames(x, now.cluster)
+  if (x.asked(41, !same(now, given2))) {
     const before2 = namesIn(given2.cluster)
     const after = namesIn(now.cluster)
     x.emit(NodesCorrected$({
@@ -1555,7 +1641,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
 
 /**
  * Stores a new CIB as the next revision. It cannot remove a node that may run resources.
- * (spec/cluster/replication/introductions.mu:224)
+ * (spec/cluster/replication/introductions.mu:253)
  */
 function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -1565,11 +1651,11 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
 
 /**
  * Stores the correction that the controller has used since the ring began.
- * (spec/cluster/replication/introductions.mu:230)
+ * (spec/cluster/replication/introductions.mu:259)
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
-  if (!x.asked(37, !same(now, configuration(x)))) return // the stored CIB is right
+  if (!x.asked(42, !same(now, configuration(x)))) return // the stored CIB is right
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
@@ -1577,27 +1663,27 @@ function storeCorrection(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu:53 */
 function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
   const { state } = x
-  if (!x.asked(38, !same(now, state.commitState))) return // the value is unchanged
-  state.commitState = x.wrote(39, now)
+  if (!x.asked(43, !same(now, state.commitState))) return // the value is unchanged
+  state.commitState = x.wrote(44, now)
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
 /** spec/cluster/replication/commits.mu:61 */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
-  state.commitOffers = x.wrote(40, emptyMap<NodeId, CommitState>())
-  state.committing = x.wrote(41, false)
-  state.reportedRevision = x.wrote(42, null)
-  state.storedRevisions = x.wrote(43, emptyMap<NodeId, Revision>())
-  state.uncommitted = x.wrote(44, List.of<Uncommitted>())
-  state.unsavedRevisions = x.wrote(45, List.of<Revision>())
-  state.unsavedRevocations = x.wrote(46, List.of<RequestKey>())
+  state.commitOffers = x.wrote(45, emptyMap<NodeId, CommitState>())
+  state.committing = x.wrote(46, false)
+  state.reportedRevision = x.wrote(47, null)
+  state.storedRevisions = x.wrote(48, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(49, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(50, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(51, List.of<RequestKey>())
 }
 
 /** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu:71) */
 function offerCommitState(x: ReplicatorWork): void {
   const { config, state } = x
-  if (x.asked(47, config.tracksCommits)) {
+  if (x.asked(52, config.tracksCommits)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CommitOffer$({ kind: 'CommitOffer', ring: state.synced, commit: ownCommitState(x) }),
@@ -1611,12 +1697,12 @@ function offerCommitState(x: ReplicatorWork): void {
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.committing = x.wrote(48, allTrackCommits(x))
+  state.committing = x.wrote(53, allTrackCommits(x))
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(49, !state.committing)) {
+  if (x.asked(54, !state.committing)) {
     storeCommitState(x, null)
-  } else if (x.asked(50, size(holders) === 0)) {
+  } else if (x.asked(55, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
     let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:107:20'), {
@@ -1624,7 +1710,7 @@ function adoptCommitState(x: ReplicatorWork): void {
       restored: holders.items.some(one3 => one3.restored),
     })
     for (const one4 of states.items) {
-      if (x.asked(51, older(merged.committed, one4.committed))) {
+      if (x.asked(56, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
     }
@@ -1639,7 +1725,7 @@ function adoptCommitState(x: ReplicatorWork): void {
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
-  if (x.asked(52, state.committing && state.hasQuorum)) {
+  if (x.asked(57, state.committing && state.hasQuorum)) {
     storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored: false }))
   }
 }
@@ -1648,10 +1734,10 @@ function recordUse(x: ReplicatorWork): void {
 function reportRevision(x: ReplicatorWork): void {
   const { config, state } = x
   // the revision is committed or reported
-  if (!x.asked(53, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(58, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(54, revision(x))
-  if (x.asked(55, config.awaitsSaves)) {
+  state.reportedRevision = x.wrote(59, revision(x))
+  if (x.asked(60, config.awaitsSaves)) {
     awaitRevision(x)
   } else {
     announceStored(x, revision(x))
@@ -1661,7 +1747,7 @@ function reportRevision(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu:135 */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
-  if (x.asked(56, same(state.replicas, setOf<NodeId>([self])))) {
+  if (x.asked(61, same(state.replicas, setOf<NodeId>([self])))) {
     countStored(x, self, saved)
   } else {
     x.emit(Announce$({
@@ -1674,12 +1760,12 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 /** spec/cluster/replication/commits.mu:143 */
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Order): void {
   const { config, state } = x
-  if (x.asked(57, changesConfiguration(order) && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(58, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
-    if (x.asked(59, config.awaitsSaves)) {
+  if (x.asked(62, changesConfiguration(order) && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(63, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+    if (x.asked(64, config.awaitsSaves)) {
       reportRevision(x)
     }
-  } else if (x.asked(60, revocationNeedsSave(x, order))) {
+  } else if (x.asked(65, revocationNeedsSave(x, order))) {
     awaitRevocation(x, request)
   } else {
     reportApplied(x, request, changesConfiguration(order))
@@ -1689,21 +1775,21 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Orde
 /** spec/cluster/replication/commits.mu:154 */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(61, put(state.storedRevisions, member, theirs))
+  state.storedRevisions = x.wrote(66, put(state.storedRevisions, member, theirs))
   // some members have yet to store it
   if (!x.asked(
-    62,
+    67,
     subset(state.replicas, keysOf(state.storedRevisions)) &&
       !state.storedRevisions.values.some(other => older(other, theirs)),
   )) return
   storeCommitState(x, alter(ownCommitState(x), { committed: theirs }))
   for (const one of state.uncommitted.items) {
-    if (x.asked(63, !older(theirs, one.revision))) {
+    if (x.asked(68, !older(theirs, one.revision))) {
       reportApplied(x, one.request, true)
     }
   }
   state.uncommitted = x.wrote(
-    64,
+    69,
     new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(theirs, one2.revision))),
   )
 }
@@ -1711,14 +1797,14 @@ function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void 
 /** spec/cluster/replication/slow-saves.mu:18 */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
-  state.unsavedRevisions = x.wrote(65, append(state.unsavedRevisions, revision(x)))
+  state.unsavedRevisions = x.wrote(70, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
 /** spec/cluster/replication/slow-saves.mu:26 */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
-  state.unsavedRevocations = x.wrote(66, append(state.unsavedRevocations, request))
+  state.unsavedRevocations = x.wrote(71, append(state.unsavedRevocations, request))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
 }
 
@@ -1731,8 +1817,8 @@ function failUncommitted(x: ReplicatorWork): void {
   for (const one of state.uncommitted.items) {
     reportNotStored(x, one.request)
   }
-  state.uncommitted = x.wrote(67, List.of<Uncommitted>())
-  state.reportedRevision = x.wrote(68, null)
+  state.uncommitted = x.wrote(72, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(73, null)
 }
 
 /** spec/cluster/replication/slow-saves.mu:49 */
@@ -1752,13 +1838,13 @@ function reportNotStored(x: ReplicatorWork, request: RequestKey): void {
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(69, foreign)) {
+  if (x.asked(74, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(70, !same(given2, before2))) {
+  } else if (x.asked(75, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(71, conflict)) {
+    if (x.asked(76, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
@@ -1773,7 +1859,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(72, size(state.discarded) !== 0)) {
+  if (x.asked(77, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: KeepsAside$({
@@ -1784,7 +1870,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
       }),
     }))
   }
-  state.founders = x.wrote(73, foundingNodes(x))
+  state.founders = x.wrote(78, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
@@ -1795,20 +1881,20 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
 /** spec/cluster/replication/adoption.mu:52 */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(74, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(79, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:212) */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:216) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(75, List.of<Configuration>(now))
+  state.loaded = x.wrote(80, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(76, state.phase === 'Accepting')) {
+  if (x.asked(81, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
 
-/** spec/cluster/replication.mu:332 */
+/** spec/cluster/replication.mu:336 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1816,15 +1902,15 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: Asked$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '333:52').order,
-      base: valueAt(state.pending, id, '333:77').base,
+      order: valueAt(state.pending, id, '337:52').order,
+      base: valueAt(state.pending, id, '337:77').base,
     }),
   }))
 }
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:338)
+ * (spec/cluster/replication.mu:342)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -1834,21 +1920,21 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(77, allowed)) {
+      if (x.asked(82, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(78, allowed)) {
+      if (x.asked(83, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(79, allowed)) {
+      if (x.asked(84, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -1858,80 +1944,80 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(80, !granted)) {
+      if (x.asked(85, !granted)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(81, allowed)) {
+      if (x.asked(86, allowed)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(82, allowed)) {
+  if (x.asked(87, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(83, from2 === self && has(keysOf(state.pending), id))) return
-  state.pending = x.wrote(
-    84,
-    put(state.pending, id, alter(valueAt(state.pending, id, '354:5'), { waiting: state.replicas })),
-  )
-  if (x.asked(85, !same(revision(x), before2))) {
-    state.pending = x.wrote(
-      86,
-      put(state.pending, id, alter(valueAt(state.pending, id, '355:31'), { revision: revision(x) })),
-    )
-  }
-  if (x.asked(87, order.kind === 'Revise')) {
-    state.pending = x.wrote(
-      88,
-      put(state.pending, id, alter(valueAt(state.pending, id, '356:29'), { revision: revision(x) })),
-    )
-  }
+  if (!x.asked(88, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     89,
-    put(state.pending, id, alter(valueAt(state.pending, id, '357:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '358:5'), { waiting: state.replicas })),
   )
-  if (x.asked(90, !accepted && !valueAt(state.pending, id, '360:29').repeated)) {
+  if (x.asked(90, !same(revision(x), before2))) {
+    state.pending = x.wrote(
+      91,
+      put(state.pending, id, alter(valueAt(state.pending, id, '359:31'), { revision: revision(x) })),
+    )
+  }
+  if (x.asked(92, order.kind === 'Revise')) {
+    state.pending = x.wrote(
+      93,
+      put(state.pending, id, alter(valueAt(state.pending, id, '360:29'), { revision: revision(x) })),
+    )
+  }
+  state.pending = x.wrote(
+    94,
+    put(state.pending, id, alter(valueAt(state.pending, id, '361:5'), { refused: !accepted })),
+  )
+  if (x.asked(95, !accepted && !valueAt(state.pending, id, '364:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(91, !allowed)) {
+  if (x.asked(96, !allowed)) {
     answer(x, id, false)
   }
 }
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:368)
+ * (spec/cluster/replication.mu:372)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(92, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(97, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(93, size(results) === 0)) {
+  if (x.asked(98, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(94, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(95, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(99, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(100, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(96, edit.resolves)) {
+  if (x.asked(101, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '388:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '392:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -1942,43 +2028,43 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:401)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:405)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(97, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(102, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:409) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:413) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(98, valueAt(state.pending, id, '410:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '411:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(99, put(state.pending, id, alter(valueAt(state.pending, id, '412:5'), { waiting })))
-  if (x.asked(100, size(waiting) === 0)) {
+  if (!x.asked(103, valueAt(state.pending, id, '414:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '415:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(104, put(state.pending, id, alter(valueAt(state.pending, id, '416:5'), { waiting })))
+  if (x.asked(105, size(waiting) === 0)) {
     answer(x, id, true)
   }
 }
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:417)
+ * (spec/cluster/replication.mu:421)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '418:32').refused
-  if (x.asked(101, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '422:32').refused
+  if (x.asked(106, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '420:11').revision
+  const made = valueAt(state.pending, id, '424:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(102, done2 && made.epoch > 0)) {
+      if (x.asked(107, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({ kind: 'Acknowledged', revision: made }))
         break matched
       }
@@ -1988,14 +2074,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(103, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(108, dropKeys(state.pending, setOf<number>([id])))
   x.emit(Answer$({ kind: 'Answer', id, done: done2 }))
 }
 
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:432)
+ * (spec/cluster/replication.mu:436)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -2016,16 +2102,16 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:455 */
+/** spec/cluster/replication.mu:459 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(104, List.of<Configuration>())
-  state.conflicts = x.wrote(105, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(109, List.of<Configuration>())
+  state.conflicts = x.wrote(110, emptyMap<NodeId, List<Revision>>())
 }
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:469)
+ * (spec/cluster/replication.mu:473)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -2043,14 +2129,16 @@ function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): bool
 
 /**
  * Omits the satellites that run no resources, of which there may be thousands.
- * (spec/cluster/replication/introductions.mu:87)
+ * (spec/cluster/replication/introductions.mu:111)
  */
 function ownFile(x: ReplicatorReading, own: Description): NodelistFile {
+  const { state } = x
   const needed = satellitesOf(configuration(x).cluster)
-  return alter(own.file, { names: keepPairs(own.file.names, (n, one) => !one.satellite || has(needed, n)) })
+  const listed = keepPairs(own.file.names, (n, one) => !one.satellite || has(needed, n))
+  return alter(own.file, { names: withKept(listed, state.keptNames) })
 }
 
-/** spec/cluster/replication/introductions.mu:91 */
+/** spec/cluster/replication/introductions.mu:116 */
 function ownFolder(x: ReplicatorReading, own: Description): Provenance {
   const { state } = x
   return Provenance$({
@@ -2066,7 +2154,7 @@ function ownFolder(x: ReplicatorReading, own: Description): Provenance {
 
 /**
  * A ring of an earlier protocol compares only the offers, so a folder that has moved offers nothing.
- * (spec/cluster/replication/introductions.mu:103)
+ * (spec/cluster/replication/introductions.mu:128)
  */
 function offeredRevision(x: ReplicatorReading): Revision {
   const { self, state } = x
@@ -2081,29 +2169,29 @@ function offeredRevision(x: ReplicatorReading): Revision {
   }
 }
 
-/** spec/cluster/replication/introductions.mu:119 */
+/** spec/cluster/replication/introductions.mu:144 */
 function identifies({ state }: ReplicatorReading): boolean {
   return state.protocol >= identityProtocol && subset(state.replicas, keysOf(state.namings))
 }
 
 /**
  * Whether this node's configuration is of another cluster than that of `sender`.
- * (spec/cluster/replication/introductions.mu:156)
+ * (spec/cluster/replication/introductions.mu:181)
  */
 function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
   const { self, state } = x
   return identifies(x) &&
-    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:157:29')) &&
+    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:182:29')) &&
     (same(state.outsiders, state.replicas) ||
       !related(
-        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:157:86'),
-        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:157:101'),
+        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:182:86'),
+        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:182:101'),
       ))
 }
 
 /**
  * A supplied CIB must have these even with a dynamic nodelist, because no member remembers which of them have joined.
- * (spec/cluster/replication/introductions.mu:180)
+ * (spec/cluster/replication/introductions.mu:205)
  */
 function listedRingNodes({ state }: ReplicatorReading): SortedSet<NodeId> {
   let listed: SortedSet<NodeId> = emptySet<NodeId>()
@@ -2115,7 +2203,7 @@ function listedRingNodes({ state }: ReplicatorReading): SortedSet<NodeId> {
 
 /**
  * The nodes that a first CIB must have: a listed machine may still run resources of a cluster whose other nodes were installed again.
- * (spec/cluster/replication/introductions.mu:189)
+ * (spec/cluster/replication/introductions.mu:214)
  */
 function foundingNodes(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
@@ -2124,7 +2212,7 @@ function foundingNodes(x: ReplicatorReading): SortedSet<NodeId> {
 
 /**
  * They do not count as a change, so that this CIB still yields to the one that such a machine has stored (see `cluster/provenance`).
- * (spec/cluster/replication/introductions.mu:192)
+ * (spec/cluster/replication/introductions.mu:217)
  */
 function foundingConfiguration(x: ReplicatorReading): Configuration {
   const { state } = x
@@ -2133,7 +2221,7 @@ function foundingConfiguration(x: ReplicatorReading): Configuration {
 
 /**
  * A configuration with the agreed names, and with the `kept` nodes.
- * (spec/cluster/replication/introductions.mu:202)
+ * (spec/cluster/replication/introductions.mu:230)
  */
 function corrected({ state }: ReplicatorReading, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   if (size(state.names) === 0) {
@@ -2239,38 +2327,38 @@ function newest(x: ReplicatorReading): NodeId {
   return best
 }
 
-/** spec/cluster/replication.mu:188 */
+/** spec/cluster/replication.mu:192 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '188:39')
+  return itemAt(state.loaded, 0, '192:39')
 }
 
-/** spec/cluster/replication.mu:189 */
+/** spec/cluster/replication.mu:193 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '189:29').lineage, 0, '189:29')
+  return itemAt(itemAt(state.loaded, 0, '193:29').lineage, 0, '193:29')
 }
 
-/** spec/cluster/replication.mu:299 */
+/** spec/cluster/replication.mu:303 */
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
   return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
 }
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:396)
+ * (spec/cluster/replication.mu:400)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:428 */
+/** spec/cluster/replication.mu:432 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '428:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '432:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:448)
+ * (spec/cluster/replication.mu:452)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -2308,187 +2396,194 @@ const sitesOfReplicator: readonly Site[] = [
   /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 73, column: 8, text: 'not enough' },
   /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 76, column: 15, text: 'pending[id].unchecked == {}' },
   /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 83, column: 8, text: 'config.checksStorage and isChange' },
-  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 82, column: 5, text: 'home := Some(own.home)', field: 'home' },
-  /* 10 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 107, column: 5, text: 'namings := {}', field: 'namings' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 108, column: 5, text: 'folders := {}', field: 'folders' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 109, column: 5, text: 'revisions := {}', field: 'revisions' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 110, column: 5, text: 'names := {}', field: 'names' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 111, column: 5, text: 'outsiders := {}', field: 'outsiders' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 112, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 16 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 115, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 123, column: 5, text: 'namings[member] := naming', field: 'namings' },
-  /* 18 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 124, column: 8, text: 'member not in folders' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 125, column: 7, text: 'folders[member] := folder', field: 'folders' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 126, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
-  /* 21 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 128, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 130, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 135, column: 8, text: 'not identifies()' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 136, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 137, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 143, column: 10, text: 'self in rejected' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 144, column: 10, text: 'rejected != {}' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 145, column: 7, text: 'witnessed := allWitnessed(namings)', field: 'witnessed' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 8, text: 'wantsCib' },
-  /* 33 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 196, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 197, column: 5, text: 'names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))', field: 'names' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 198, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 212, column: 8, text: 'now != given' },
-  /* 37 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 38 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 54, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 55, column: 5, text: 'commitState := now', field: 'commitState' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'committing := false', field: 'committing' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 72, column: 8, text: 'config.tracksCommits' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 99, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 8, text: 'not committing' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 104, column: 15, text: 'holders == []' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 120, column: 8, text: 'committing and hasQuorum' },
-  /* 53 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 130, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 132, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 8, text: 'config.awaitsSaves' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 136, column: 8, text: 'replicas == { self }' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 145, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 10, text: 'config.awaitsSaves' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 147, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 155, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 62 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 156, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 10, text: 'not older(theirs, one.revision)' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 162, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 75 */ { kind: 'assign', file, line: 213, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 76 */ { kind: 'if', file, line: 215, column: 8, text: 'phase == Accepting' },
-  /* 77 */ { kind: 'where', file, line: 343, column: 26, text: 'allowed' },
-  /* 78 */ { kind: 'where', file, line: 344, column: 41, text: 'allowed' },
-  /* 79 */ { kind: 'where', file, line: 345, column: 34, text: 'allowed' },
-  /* 80 */ { kind: 'where', file, line: 349, column: 38, text: 'not granted' },
-  /* 81 */ { kind: 'if', file, line: 350, column: 15, text: 'allowed' },
-  /* 82 */ { kind: 'if', file, line: 352, column: 8, text: 'allowed' },
-  /* 83 */ { kind: 'when', file, line: 353, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 84 */ { kind: 'assign', file, line: 354, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 85 */ { kind: 'if', file, line: 355, column: 8, text: 'revision() != before' },
-  /* 86 */ { kind: 'assign', file, line: 355, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 87 */ { kind: 'if', file, line: 356, column: 8, text: 'order is Revise(_)' },
-  /* 88 */ { kind: 'assign', file, line: 356, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 89 */ { kind: 'assign', file, line: 357, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 90 */ { kind: 'if', file, line: 360, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 91 */ { kind: 'if', file, line: 364, column: 8, text: 'not allowed' },
-  /* 92 */ { kind: 'if', file, line: 370, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 93 */ { kind: 'if', file, line: 375, column: 8, text: 'results == []' },
-  /* 94 */ { kind: 'if', file, line: 379, column: 8, text: 'edit.content == Unchanged' },
-  /* 95 */ { kind: 'if', file, line: 382, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 96 */ { kind: 'if', file, line: 385, column: 8, text: 'edit.resolves' },
-  /* 97 */ { kind: 'when', file, line: 402, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 98 */ { kind: 'when', file, line: 410, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 99 */ { kind: 'assign', file, line: 412, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 100 */ { kind: 'if', file, line: 413, column: 8, text: 'waiting == {}' },
-  /* 101 */ { kind: 'if', file, line: 419, column: 8, text: 'decided and not done' },
-  /* 102 */ { kind: 'where', file, line: 421, column: 24, text: 'done and made.epoch > 0' },
-  /* 103 */ { kind: 'assign', file, line: 424, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 104 */ { kind: 'assign', file, line: 456, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 105 */ { kind: 'assign', file, line: 457, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 106 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 49, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 90, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 91, column: 8, text: 'stored' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 63, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 65, column: 8, text: 'description != None or config.tracksCommits' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 65, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'established' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 71, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 118 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 74, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
-  /* 120 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 76, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 5, text: 'established := true', field: 'established' },
-  /* 122 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 49, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
-  /* 125 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 126 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 35, column: 10, text: 'stored' },
-  /* 129 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 132 */ { kind: 'when', file, line: 192, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 133 */ { kind: 'assign', file, line: 193, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 134 */ { kind: 'assign', file, line: 194, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 135 */ { kind: 'when', file, line: 198, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 136 */ { kind: 'assign', file, line: 199, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 137 */ { kind: 'assign', file, line: 220, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 138 */ { kind: 'assign', file, line: 222, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 139 */ { kind: 'assign', file, line: 223, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 140 */ { kind: 'assign', file, line: 224, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 141 */ { kind: 'assign', file, line: 225, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 142 */ { kind: 'assign', file, line: 226, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 143 */ { kind: 'assign', file, line: 227, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 144 */ { kind: 'assign', file, line: 228, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 145 */ { kind: 'if', file, line: 232, column: 10, text: 'isPerishable(p.order)' },
-  /* 146 */ { kind: 'assign', file, line: 235, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 147 */ { kind: 'when', file, line: 240, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 148 */ { kind: 'if', file, line: 241, column: 8, text: 'diskFull' },
-  /* 149 */ { kind: 'if', file, line: 242, column: 8, text: 'config.comparesDigests' },
-  /* 150 */ { kind: 'where', file, line: 252, column: 37, text: 'ring == synced' },
-  /* 151 */ { kind: 'assign', file, line: 252, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 152 */ { kind: 'where', file, line: 253, column: 59, text: 'ring == synced' },
-  /* 153 */ { kind: 'assign', file, line: 254, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 154 */ { kind: 'when', file, line: 255, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 155 */ { kind: 'assign', file, line: 256, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 156 */ { kind: 'when', file, line: 257, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 157 */ { kind: 'if', file, line: 260, column: 12, text: 'admitted and allHaveIt()' },
-  /* 158 */ { kind: 'if', file, line: 262, column: 19, text: 'admitted and self == newest()' },
-  /* 159 */ { kind: 'assign', file, line: 265, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 160 */ { kind: 'where', file, line: 267, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 161 */ { kind: 'where', file, line: 273, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 162 */ { kind: 'where', file, line: 277, column: 38, text: 'ring == synced and wantsCib' },
-  /* 163 */ { kind: 'assign', file, line: 278, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 164 */ { kind: 'where', file, line: 282, column: 39, text: 'ring == synced' },
-  /* 165 */ { kind: 'assign', file, line: 282, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 166 */ { kind: 'where', file, line: 283, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 167 */ { kind: 'assign', file, line: 284, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 168 */ { kind: 'where', file, line: 285, column: 47, text: 'phase == Accepting' },
-  /* 169 */ { kind: 'where', file, line: 286, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 170 */ { kind: 'where', file, line: 287, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 171 */ { kind: 'where', file, line: 288, column: 36, text: 'ring == synced' },
-  /* 172 */ { kind: 'assign', file, line: 288, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 173 */ { kind: 'where', file, line: 290, column: 42, text: 'ring == synced' },
-  /* 174 */ { kind: 'where', file, line: 294, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 175 */ { kind: 'if', file, line: 303, column: 8, text: 'phase == Syncing' },
-  /* 176 */ { kind: 'assign', file, line: 306, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 177 */ { kind: 'assign', file, line: 307, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 178 */ { kind: 'when', file, line: 308, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 179 */ { kind: 'assign', file, line: 309, column: 5, text: 'served := true', field: 'served' },
-  /* 180 */ { kind: 'if', file, line: 311, column: 8, text: 'revision().ring.seq == 0' },
-  /* 181 */ { kind: 'when', file, line: 322, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 182 */ { kind: 'if', file, line: 323, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 183 */ { kind: 'if', file, line: 324, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 184 */ { kind: 'assign', file, line: 329, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 185 */ { kind: 'if', file, line: 330, column: 8, text: 'phase == Accepting' },
-  /* 186 */ { kind: 'if', file, line: 330, column: 50, text: 'isPerishable(order)' },
-  /* 187 */ { kind: 'assign', file, line: 335, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 91, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 92, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 10 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 96, column: 10, text: 'now != keptNames', reason: 'the value is unchanged' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 97, column: 5, text: 'keptNames := now', field: 'keptNames' },
+  /* 12 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 102, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 132, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 133, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 134, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 135, column: 5, text: 'names := {}', field: 'names' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 136, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 137, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 19 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 140, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 8, text: 'member not in folders' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 150, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 24 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 153, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
+  /* 25 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 155, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 160, column: 8, text: 'not identifies()' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 161, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 162, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'self in rejected' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 10, text: 'rejected != {}' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 7, text: 'witnessed := allWitnessed(namings)', field: 'witnessed' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 172, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 173, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 174, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 35 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 8, text: 'wantsCib' },
+  /* 36 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 221, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 222, column: 5, text: 'names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))', field: 'names' },
+  /* 38 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 223, column: 8, text: 'protocol >= keptNamesProtocol' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 224, column: 29, text: 'names := withKept(names, keptIn(m.file))', field: 'names' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 226, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 241, column: 8, text: 'now != given' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 261, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 43 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 54, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 55, column: 5, text: 'commitState := now', field: 'commitState' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'committing := false', field: 'committing' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 72, column: 8, text: 'config.tracksCommits' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 99, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 8, text: 'not committing' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 104, column: 15, text: 'holders == []' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 120, column: 8, text: 'committing and hasQuorum' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 130, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 132, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 8, text: 'config.awaitsSaves' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 136, column: 8, text: 'replicas == { self }' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 145, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 10, text: 'config.awaitsSaves' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 147, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 155, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 156, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 10, text: 'not older(theirs, one.revision)' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 162, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 80 */ { kind: 'assign', file, line: 217, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 81 */ { kind: 'if', file, line: 219, column: 8, text: 'phase == Accepting' },
+  /* 82 */ { kind: 'where', file, line: 347, column: 26, text: 'allowed' },
+  /* 83 */ { kind: 'where', file, line: 348, column: 41, text: 'allowed' },
+  /* 84 */ { kind: 'where', file, line: 349, column: 34, text: 'allowed' },
+  /* 85 */ { kind: 'where', file, line: 353, column: 38, text: 'not granted' },
+  /* 86 */ { kind: 'if', file, line: 354, column: 15, text: 'allowed' },
+  /* 87 */ { kind: 'if', file, line: 356, column: 8, text: 'allowed' },
+  /* 88 */ { kind: 'when', file, line: 357, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 89 */ { kind: 'assign', file, line: 358, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 90 */ { kind: 'if', file, line: 359, column: 8, text: 'revision() != before' },
+  /* 91 */ { kind: 'assign', file, line: 359, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 92 */ { kind: 'if', file, line: 360, column: 8, text: 'order is Revise(_)' },
+  /* 93 */ { kind: 'assign', file, line: 360, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 94 */ { kind: 'assign', file, line: 361, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 95 */ { kind: 'if', file, line: 364, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 96 */ { kind: 'if', file, line: 368, column: 8, text: 'not allowed' },
+  /* 97 */ { kind: 'if', file, line: 374, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 98 */ { kind: 'if', file, line: 379, column: 8, text: 'results == []' },
+  /* 99 */ { kind: 'if', file, line: 383, column: 8, text: 'edit.content == Unchanged' },
+  /* 100 */ { kind: 'if', file, line: 386, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 101 */ { kind: 'if', file, line: 389, column: 8, text: 'edit.resolves' },
+  /* 102 */ { kind: 'when', file, line: 406, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 103 */ { kind: 'when', file, line: 414, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 104 */ { kind: 'assign', file, line: 416, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 105 */ { kind: 'if', file, line: 417, column: 8, text: 'waiting == {}' },
+  /* 106 */ { kind: 'if', file, line: 423, column: 8, text: 'decided and not done' },
+  /* 107 */ { kind: 'where', file, line: 425, column: 24, text: 'done and made.epoch > 0' },
+  /* 108 */ { kind: 'assign', file, line: 428, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 109 */ { kind: 'assign', file, line: 460, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 110 */ { kind: 'assign', file, line: 461, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 49, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
+  /* 115 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 90, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 91, column: 8, text: 'stored' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and loaded != [] and revision().ring.seq > 0' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
+  /* 124 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 125 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
+  /* 127 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'established := true', field: 'established' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 130 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 49, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
+  /* 132 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 133 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 35, column: 10, text: 'stored' },
+  /* 136 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 139 */ { kind: 'when', file, line: 196, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 140 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 141 */ { kind: 'assign', file, line: 198, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 142 */ { kind: 'when', file, line: 202, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 143 */ { kind: 'assign', file, line: 203, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 144 */ { kind: 'assign', file, line: 224, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 145 */ { kind: 'assign', file, line: 226, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 146 */ { kind: 'assign', file, line: 227, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 147 */ { kind: 'assign', file, line: 228, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 148 */ { kind: 'assign', file, line: 229, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 149 */ { kind: 'assign', file, line: 230, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 150 */ { kind: 'assign', file, line: 231, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 151 */ { kind: 'assign', file, line: 232, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 152 */ { kind: 'if', file, line: 236, column: 10, text: 'isPerishable(p.order)' },
+  /* 153 */ { kind: 'assign', file, line: 239, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 154 */ { kind: 'when', file, line: 244, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 155 */ { kind: 'if', file, line: 245, column: 8, text: 'diskFull' },
+  /* 156 */ { kind: 'if', file, line: 246, column: 8, text: 'config.comparesDigests' },
+  /* 157 */ { kind: 'where', file, line: 256, column: 37, text: 'ring == synced' },
+  /* 158 */ { kind: 'assign', file, line: 256, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 159 */ { kind: 'where', file, line: 257, column: 59, text: 'ring == synced' },
+  /* 160 */ { kind: 'assign', file, line: 258, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 161 */ { kind: 'when', file, line: 259, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 162 */ { kind: 'assign', file, line: 260, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 163 */ { kind: 'when', file, line: 261, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 164 */ { kind: 'if', file, line: 264, column: 12, text: 'admitted and allHaveIt()' },
+  /* 165 */ { kind: 'if', file, line: 266, column: 19, text: 'admitted and self == newest()' },
+  /* 166 */ { kind: 'assign', file, line: 269, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 167 */ { kind: 'where', file, line: 271, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 168 */ { kind: 'where', file, line: 277, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 169 */ { kind: 'where', file, line: 281, column: 38, text: 'ring == synced and wantsCib' },
+  /* 170 */ { kind: 'assign', file, line: 282, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 171 */ { kind: 'where', file, line: 286, column: 39, text: 'ring == synced' },
+  /* 172 */ { kind: 'assign', file, line: 286, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 173 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 174 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 175 */ { kind: 'where', file, line: 289, column: 47, text: 'phase == Accepting' },
+  /* 176 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 177 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 178 */ { kind: 'where', file, line: 292, column: 36, text: 'ring == synced' },
+  /* 179 */ { kind: 'assign', file, line: 292, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 180 */ { kind: 'where', file, line: 294, column: 42, text: 'ring == synced' },
+  /* 181 */ { kind: 'where', file, line: 298, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 182 */ { kind: 'if', file, line: 307, column: 8, text: 'phase == Syncing' },
+  /* 183 */ { kind: 'assign', file, line: 310, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 184 */ { kind: 'assign', file, line: 311, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 185 */ { kind: 'when', file, line: 312, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 186 */ { kind: 'assign', file, line: 313, column: 5, text: 'served := true', field: 'served' },
+  /* 187 */ { kind: 'if', file, line: 315, column: 8, text: 'revision().ring.seq == 0' },
+  /* 188 */ { kind: 'when', file, line: 326, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 189 */ { kind: 'if', file, line: 327, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 190 */ { kind: 'if', file, line: 328, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 191 */ { kind: 'assign', file, line: 333, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 192 */ { kind: 'if', file, line: 334, column: 8, text: 'phase == Accepting' },
+  /* 193 */ { kind: 'if', file, line: 334, column: 50, text: 'isPerishable(order)' },
+  /* 194 */ { kind: 'assign', file, line: 339, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2514,6 +2609,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'home', shape: { kind: 'option', of: HomeShape }, durable: false },
     { name: 'established', shape: { kind: 'bool' }, durable: false },
     { name: 'witnessed', shape: { kind: 'map', key: { kind: 'node' }, of: NodeNameShape }, durable: false },
+    { name: 'keptNames', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
     { name: 'namings', shape: { kind: 'map', key: { kind: 'node' }, of: NamingShape }, durable: false },
     { name: 'folders', shape: { kind: 'map', key: { kind: 'node' }, of: ProvenanceShape }, durable: false },
     { name: 'revisions', shape: { kind: 'map', key: { kind: 'node' }, of: RevisionShape }, durable: false },
@@ -2537,12 +2633,13 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:135 */
+/** spec/cluster/replication.mu:139 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: DiskChanged
     | SpaceChecked
     | StoredChecked
     | HomeLoaded
+    | KeptNamesLoaded
     | QuorumChanged
     | Described
     | RosterIs
@@ -2563,6 +2660,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | CheckStored
     | NoSpace
     | SaveHome
+    | SaveKeptNames
     | TurnedAway
     | Drain
     | CibWanted
@@ -2589,7 +2687,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '1e866520fe09744cb1da6f0a91ab20ee5598c6a0297c1daf3bd4af650e1db0eb',
+  hash: '4407ba58b47315326b2be8fb9fa9011496cf2a08ff63b7bcb017439dacbd2fe0',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,
@@ -2600,6 +2698,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     SpaceCheckedShape,
     StoredCheckedShape,
     HomeLoadedShape,
+    KeptNamesLoadedShape,
     QuorumChangedShape,
     DescribedShape,
     RosterIsShape,
@@ -2623,6 +2722,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     CheckStoredShape,
     NoSpaceShape,
     SaveHomeShape,
+    SaveKeptNamesShape,
     TurnedAwayShape,
     DrainShape,
     CibWantedShape,

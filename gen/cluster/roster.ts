@@ -59,7 +59,7 @@ export function rosterOf(
   cib: Cib,
   hosts: SortedMap<NodeId, number>,
   members: SortedSet<NodeId>,
-  started: boolean,
+  started: boolean = true,
 ): Roster {
   return Roster$({
     quorate: cib.quorate,

@@ -317,7 +317,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '76b72ff23edd61aa50a05f87926ccce402ba12e634d22a7a4e772e6e460319df',
+  hash: 'a482ec4809f8af003eebd0b095dcd5ab0bb88d38070807a3d4c1b73f36126c50',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -370,7 +370,11 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
  * promoted role. The scheduler sees no conflict with an unpromoted instance, but its pending stop hides its role from `cluster/gate`.
  * (spec/cluster/ticket-loss.mu:182)
  */
-export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib, gated: boolean): SortedMap<number, Step> {
+export function afterOpposites(
+  given2: SortedMap<number, Step>,
+  cib: Cib,
+  gated: boolean = false,
+): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
   const tasks = gated ? setOf<string>([taskStart, taskPromote, taskMigrateTo]) : setOf<string>([taskStart, taskPromote])
   for (const o of oppositesIn(cib).items) {

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '1009b3e52c4492bef8b40c650386eaa988b9f8d0c1adc046e5dbf33a436da38c',
+  hash: 'fa2a00abfdd6595a834aca909b7ea56c6a49c9ddaeb632a4ef0051fa533a5ae8',
   config: settings.fields,
   phases: [],
   state: rules.state,

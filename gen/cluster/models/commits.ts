@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: '7bf2b07664b4e5f6a92b4b42e7f3933136883498405028e621f8f3ff96fb65c2',
+  hash: '0f0cb9e39a36d110cfa293970feb4a8e747d4ed8f8f54517e06ef601cdd19934',
   config: settings.fields,
   phases: [],
   state: rules.state,

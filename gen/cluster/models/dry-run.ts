@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '988d0bb623e4cef373f082982cbd2e406c76e7f58bc0268339a4c8e4e66129f6',
+  hash: 'feae7431505dca81d24b22b8479de92100de2fe7e9ae550659ef9f2c86d324a7',
   config: settings.fields,
   phases: [],
   state: rules.state,

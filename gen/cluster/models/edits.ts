@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'bfa791f1cc134e199a6b0e396f924f235da03cfe2bff46e06a512b5134589d6b',
+  hash: 'c68f7affd7bc4c4b0bb7c6bf30f66353160f64c78a21f3a3ee310c26c26b918d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: '6967928311a8a520aa06b3e3720c78cb445e4188bf3eab7add84d5a91914e787',
+  hash: '4d94f54e7a48810a71762089e986b53af8203d433e4db1ed406cefff42529bcc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '5db42a5b421f68b8e78275070348dee2d51858cb2d8433b05e3a2aff505d7b19',
+  hash: '2a3e789b1fc8403735b8cc2b59f4529a17ca961d247994ad36cf8ad1f2549c0d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'bee2f3c70c7546babe4131a7b2dfb1e92d865d0afe4062b686d9572f18b9203f',
+  hash: '8540ea209c3dfe456db19bb1af082bb996bd8461ef5eee770b0746f2cd7213b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '760d9ea0bc0ba94f3adb9b35c01ede40f052d56bc9823d685279498300825c65',
+  hash: '68150a929f296f69bdef5c284b14e3d71177e54b09bfddc000c95c29e980709d',
   config: settings.fields,
   phases: [],
   state: rules.state,

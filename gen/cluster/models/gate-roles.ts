@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'eeb7a8b9cbe3e18c47ee6851b64c59fe741d68fbf8341dfde90310b8dd209be1',
+  hash: 'dbd53c34143ceda70178c6ab4477c0a065208d362590afcecb9ea68ac04cef02',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '7806ec2d3104bfad97b6d9ea22d3d821528b83e473ee0f2d4912c7c51273ff70',
+  hash: 'a38e469f701ab593bef920e069afbe5e0c5638b0adde8513b33854aaa71457ec',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,8 +87,12 @@ import {
   type Description,
   type HomeLoaded,
   HomeLoadedShape,
+  type KeptNamesLoaded,
+  KeptNamesLoadedShape,
   type SaveHome,
   SaveHomeShape,
+  type SaveKeptNames,
+  SaveKeptNamesShape,
   type SupplyCib,
   SupplyCibShape,
   type TurnedAway,
@@ -115,8 +119,8 @@ const { int, itemAt, min, nested, replaceAt, valueAt } = partialOps(file)
 /**
  * What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
  * the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
- * state folder: that of a cluster with another key, that of one with the very same files, a damaged one, or an empty one.
- * (spec/cluster/models/life-cycle.mu:32)
+ * state folder: that of a cluster with another key, that of one with the very same files, a damaged one, an empty one, or one of
+ * release 0.4.2. (spec/cluster/models/life-cycle.mu:34)
  */
 export type Overhaul =
   | 'Renamed'
@@ -127,35 +131,36 @@ export type Overhaul =
   | 'TwinFolder'
   | 'DamagedFolder'
   | 'EmptyFolder'
+  | 'EarlierFolder'
 
-/** spec/cluster/models/life-cycle.mu:33 */
+/** spec/cluster/models/life-cycle.mu:44 */
 export type Prepare = Rec & { readonly kind: 'Prepare'; readonly overhaul: Overhaul }
 
 /**
  * An export whose nodes are right, have other ids, include a retired machine, or lack a member. The last sets `maintenance-mode`.
- * (spec/cluster/models/life-cycle.mu:36)
+ * (spec/cluster/models/life-cycle.mu:47)
  */
 export type Export = 'Current' | 'OtherIds' | 'OldName' | 'Fewer' | 'InMaintenance'
 
-/** spec/cluster/models/life-cycle.mu:37 */
+/** spec/cluster/models/life-cycle.mu:48 */
 export type LoadExport = Rec & { readonly kind: 'LoadExport'; readonly export: Export }
 
-/** A reload of a newer file, which gives id 3 to `z` or lacks it. (spec/cluster/models/life-cycle.mu:39) */
+/** A reload of a newer file, which gives id 3 to `z` or lacks it. (spec/cluster/models/life-cycle.mu:50) */
 export type ReloadFile = Rec & { readonly kind: 'ReloadFile'; readonly reuses: boolean }
 
-/** spec/cluster/models/life-cycle.mu:40 */
+/** spec/cluster/models/life-cycle.mu:51 */
 export type StopNode = Rec & { readonly kind: 'StopNode' }
 
 /**
  * The ground truth: a machine has booted as the emitting node, has started or stopped the resource, or was switched off as `node`.
- * (spec/cluster/models/life-cycle.mu:43)
+ * (spec/cluster/models/life-cycle.mu:54)
  */
 export type MachineBooted = Rec & { readonly kind: 'MachineBooted'; readonly name: string; readonly formerly: string }
 
-/** spec/cluster/models/life-cycle.mu:44 */
+/** spec/cluster/models/life-cycle.mu:55 */
 export type MachineRuns = Rec & { readonly kind: 'MachineRuns'; readonly name: string; readonly active: boolean }
 
-/** spec/cluster/models/life-cycle.mu:45 */
+/** spec/cluster/models/life-cycle.mu:56 */
 export type MachineFenced = Rec & { readonly kind: 'MachineFenced'; readonly name: string; readonly node: NodeId }
 
 export const OverhaulShape: EnumShape = {
@@ -170,6 +175,7 @@ export const OverhaulShape: EnumShape = {
     { name: 'TwinFolder', fields: [] },
     { name: 'DamagedFolder', fields: [] },
     { name: 'EmptyFolder', fields: [] },
+    { name: 'EarlierFolder', fields: [] },
   ],
 }
 
@@ -243,6 +249,7 @@ const fences$ = maker<Named>('kind')
 const MachineBooted$ = maker<MachineBooted>('kind', 'name', 'formerly')
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const HomeLoaded$ = maker<HomeLoaded>('kind', 'home')
+const KeptNamesLoaded$ = maker<KeptNamesLoaded>('kind', 'kept')
 const Relisted$ = maker<Relisted>('kind', 'listing', 'succeeded')
 const Retire$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
@@ -275,30 +282,30 @@ export const shopHome: Home = Home$({ name: 'shop', keys: setOf<string>(['key'])
 
 export const dynamicList: Listing = Listing$({ dynamic: true, version: 0, ids: setOf<NodeId>([1, 2, 3]) })
 
-/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:52) */
+/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:63) */
 export function cibWith(source: string, names: List<string>, hosts: SortedMap<NodeId, number>): Cluster {
   let cib: Cib = trial(names, true, List.of<number>())
   for (const h of indices(names).items) {
-    if (!among<string>(itemAt(names, h, '55:8'), 'a', 'b')) {
+    if (!among<string>(itemAt(names, h, '66:8'), 'a', 'b')) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          alter(itemAt(cib.nodes, h, '56:7'), {
+          alter(itemAt(cib.nodes, h, '67:7'), {
             permanent: replaceAt(
-              itemAt(cib.nodes, h, '56:7').permanent,
+              itemAt(cib.nodes, h, '67:7').permanent,
               0,
-              alter(itemAt(itemAt(cib.nodes, h, '56:7').permanent, 0, '56:7'), {
+              alter(itemAt(itemAt(cib.nodes, h, '67:7').permanent, 0, '67:7'), {
                 values: put(
-                  itemAt(itemAt(cib.nodes, h, '56:7').permanent, 0, '56:7').values,
+                  itemAt(itemAt(cib.nodes, h, '67:7').permanent, 0, '67:7').values,
                   'liked',
                   alter(value('', null, null), { score: 9 }),
                 ),
               }),
-              '56:7',
+              '67:7',
             ),
           }),
-          '56:7',
+          '67:7',
         ),
       })
     }
@@ -322,7 +329,7 @@ export function cibWith(source: string, names: List<string>, hosts: SortedMap<No
   return Cluster$({ source, cib, hosts })
 }
 
-/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:76) */
+/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:87) */
 export function exported(export2: Export): Cluster {
   return nested(
     () => {
@@ -344,11 +351,11 @@ export function exported(export2: Export): Cluster {
       if (export2 === 'InMaintenance') return withOption(exported('Current'), 'maintenance-mode', true)
       return cibWith('shop', List.of<string>('a', 'b'), mapOf<NodeId, number>([[1, 0], [2, 1]]))
     },
-    '76:1',
+    '87:1',
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:84 */
+/** spec/cluster/models/life-cycle.mu:95 */
 export function storedAs(cluster: Cluster, seq: number): Stored {
   const lineage = List.of<Revision>(Revision$({ ring: Ring$({ rep: 1, seq }), epoch: 1 }))
   return Stored$({
@@ -364,7 +371,7 @@ export function storedAs(cluster: Cluster, seq: number): Stored {
   })
 }
 
-/** spec/cluster/models/life-cycle.mu:275 */
+/** spec/cluster/models/life-cycle.mu:291 */
 export function firstCib(): Cluster {
   return alter(exported('Current'), { source: 'first' })
 }
@@ -385,6 +392,7 @@ export interface InstallationState {
   readonly key: string
   readonly disk: Stored | null
   readonly diskHome: Home | null
+  readonly diskNames: SortedMap<NodeId, string>
   readonly damaged: boolean
   readonly planned: Overhaul | null
   readonly highest: number
@@ -404,12 +412,13 @@ const fences: Named = fences$({ kind: 'fences' })
 /** The state before `start`. */
 function freshOfInstallation({ config, self }: InstallationGiven): InstallationState {
   return {
-    name: valueAt(machines, self, '110:18'),
+    name: valueAt(machines, self, '121:18'),
     listed: machines,
     version: 0,
     key: 'key',
     disk: storedAs(exported(config.export), 1),
     diskHome: shopHome,
+    diskNames: emptyMap<NodeId, string>(),
     damaged: false,
     planned: config.first,
     highest: 1,
@@ -430,6 +439,7 @@ function copyOfInstallation(state: InstallationState): Open<InstallationState> {
     key: state.key,
     disk: state.disk,
     diskHome: state.diskHome,
+    diskNames: state.diskNames,
     damaged: state.damaged,
     planned: state.planned,
     highest: state.highest,
@@ -448,6 +458,7 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .with('start', () => x => onStart(x))
     .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
     .with('SaveHome', () => (x, { body }) => onSaveHome(x, body as SaveHome))
+    .with('SaveKeptNames', () => (x, { body }) => onSaveKeptNames(x, body as SaveKeptNames))
     .with('FirstCib', () => x => onFirstCib(x))
     .with('Synchronized', () => x => onSynchronized(x))
     .with('ReloadFile', () => (x, { body }) => onReloadFile(x, body as ReloadFile))
@@ -462,13 +473,13 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:128 */
+/** spec/cluster/models/life-cycle.mu:140 */
 function onPrepare(x: InstallationWork, { overhaul }: Prepare): void {
   const { state } = x
-  state.planned = x.wrote(16, overhaul)
+  state.planned = x.wrote(19, overhaul)
 }
 
-/** spec/cluster/models/life-cycle.mu:129 */
+/** spec/cluster/models/life-cycle.mu:141 */
 function onStart(x: InstallationWork): void {
   const { state } = x
   const formerly: string = state.planned === 'Replaced' ? 'z' : state.name
@@ -476,47 +487,56 @@ function onStart(x: InstallationWork): void {
   if (overhaul !== null) {
     carryOut(x, overhaul)
   } else {}
-  state.planned = x.wrote(17, null)
+  state.planned = x.wrote(20, null)
   x.emit(MachineBooted$({ kind: 'MachineBooted', name: state.name, formerly }))
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.disk }))
   const home = state.diskHome
   if (home !== null) {
     x.emit(HomeLoaded$({ kind: 'HomeLoaded', home }))
   } else {}
-}
-
-/** spec/cluster/models/life-cycle.mu:156 */
-function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
-  const { config, state } = x
-  if (x.asked(18, !config.full)) {
-    state.disk = x.wrote(19, stored)
+  if (x.asked(21, size(state.diskNames) !== 0)) {
+    x.emit(KeptNamesLoaded$({ kind: 'KeptNamesLoaded', kept: state.diskNames }))
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:159 */
-function onSaveHome(x: InstallationWork, { home }: SaveHome): void {
-  const { state } = x
-  state.diskHome = x.wrote(20, home)
+/** spec/cluster/models/life-cycle.mu:171 */
+function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
+  const { config, state } = x
+  if (x.asked(22, !config.full)) {
+    state.disk = x.wrote(23, stored)
+  }
 }
 
-/** spec/cluster/models/life-cycle.mu:160 */
+/** spec/cluster/models/life-cycle.mu:174 */
+function onSaveHome(x: InstallationWork, { home }: SaveHome): void {
+  const { state } = x
+  state.diskHome = x.wrote(24, home)
+}
+
+/** spec/cluster/models/life-cycle.mu:175 */
+function onSaveKeptNames(x: InstallationWork, { kept }: SaveKeptNames): void {
+  const { state } = x
+  state.diskNames = x.wrote(25, kept)
+}
+
+/** spec/cluster/models/life-cycle.mu:176 */
 function onFirstCib(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:161 */
+/** spec/cluster/models/life-cycle.mu:177 */
 function onSynchronized(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:176 */
+/** spec/cluster/models/life-cycle.mu:192 */
 function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   const { config, state } = x
   state.listed = x.wrote(
-    21,
+    26,
     reuses ? merge(state.listed, mapOf<NodeId, string>([[3, 'z']])) : dropKeys(state.listed, setOf<NodeId>([3])),
   )
-  state.version = x.wrote(22, int(state.version + 1, '178:16'))
+  state.version = x.wrote(27, int(state.version + 1, '194:16'))
   x.emit(Relisted$({
     kind: 'Relisted',
     listing: Listing$({ dynamic: config.dynamic, version: state.version, ids: keysOf(state.listed) }),
@@ -525,12 +545,12 @@ function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:182 */
+/** spec/cluster/models/life-cycle.mu:198 */
 function onStopNode(x: InstallationWork): void {
   x.emit(Ask$({ kind: 'Ask', id: 2, order: Retire$({ kind: 'Retire' }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:183 */
+/** spec/cluster/models/life-cycle.mu:199 */
 function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): void {
   x.emit(SupplyCib$({ kind: 'SupplyCib', cluster: exported(export2) }))
   x.emit(Ask$({
@@ -540,22 +560,22 @@ function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): voi
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:188 */
+/** spec/cluster/models/life-cycle.mu:204 */
 function onView(x: InstallationWork, { members }: View): void {
   const { state } = x
-  state.view = x.wrote(23, members)
-  state.silent = x.wrote(24, members)
-  state.targets = x.wrote(25, emptyMap<NodeId, string>())
+  state.view = x.wrote(28, members)
+  state.silent = x.wrote(29, members)
+  state.targets = x.wrote(30, emptyMap<NodeId, string>())
   x.cancel(fences)
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:195 */
+/** spec/cluster/models/life-cycle.mu:211 */
 function onAnnounce(x: InstallationWork, { word: msg }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:196 */
+/** spec/cluster/models/life-cycle.mu:212 */
 function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -563,10 +583,10 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(26, Math.max(state.highest, int(seq + 1, '200:33')))
-    state.silent = x.wrote(27, without(state.silent, setOf<NodeId>([from2])))
-    if (!x.asked(28, size(state.silent) === 0)) return x.refuse(28) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '203:30'), seq: state.highest })
+    state.highest = x.wrote(31, Math.max(state.highest, int(seq + 1, '216:33')))
+    state.silent = x.wrote(32, without(state.silent, setOf<NodeId>([from2])))
+    if (!x.asked(33, size(state.silent) === 0)) return x.refuse(33) // some members have not proposed a number yet
+    const ring = Ring$({ rep: min(state.view, '219:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -580,11 +600,11 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:210 */
+/** spec/cluster/models/life-cycle.mu:226 */
 function onRun(x: InstallationWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(29, job.task !== taskMonitor)) {
-    state.active = x.wrote(30, job.task === taskStart)
+  if (x.asked(34, job.task !== taskMonitor)) {
+    state.active = x.wrote(35, job.task === taskStart)
     x.emit(MachineRuns$({ kind: 'MachineRuns', name: state.name, active: state.active }))
   }
   x.emit(Ended$({
@@ -599,24 +619,24 @@ function onRun(x: InstallationWork, { job }: Run): void {
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:224 */
+/** spec/cluster/models/life-cycle.mu:240 */
 function onFencingWanted(x: InstallationWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.targets = x.wrote(31, put(state.targets, node, request.name))
+  state.targets = x.wrote(36, put(state.targets, node, request.name))
   x.arm(fences, 5000)
 }
 
-/** spec/cluster/models/life-cycle.mu:228 */
+/** spec/cluster/models/life-cycle.mu:244 */
 function onFences(x: InstallationWork): void {
   const { state } = x
   for (const [node, target] of pairs(state.targets)) {
     x.emit(MachineFenced$({ kind: 'MachineFenced', name: target, node }))
     x.emit(FencingOver$({ kind: 'FencingOver', node, action: 'reboot', done: true, succeeded: emptySet<Call>() }))
   }
-  state.targets = x.wrote(32, emptyMap<NodeId, string>())
+  state.targets = x.wrote(37, emptyMap<NodeId, string>())
 }
 
-/** spec/cluster/models/life-cycle.mu:137 */
+/** spec/cluster/models/life-cycle.mu:150 */
 function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   const { self, state } = x
   if (x.asked(0, among<Overhaul>(overhaul, 'Renamed', 'Replaced'))) {
@@ -627,25 +647,29 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   if (x.asked(4, overhaul === 'Misnamed')) {
     state.listed = x.wrote(5, merge(state.listed, mapOf<NodeId, string>([[1, state.name], [self, 'a']])))
   }
-  if (x.asked(6, overhaul === 'Rekeyed')) {
-    state.key = x.wrote(7, 'new key')
+  if (x.asked(6, overhaul === 'EarlierFolder')) {
+    state.diskHome = x.wrote(7, null)
   }
-  if (x.asked(8, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
-    state.highest = x.wrote(9, int(state.highest + 2, '146:18'))
-    state.disk = x.wrote(10, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
+  if (x.asked(8, overhaul === 'Rekeyed')) {
+    state.key = x.wrote(9, 'new key')
+  }
+  if (x.asked(10, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
+    state.highest = x.wrote(11, int(state.highest + 2, '160:18'))
+    state.disk = x.wrote(12, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
     state.diskHome = x.wrote(
-      11,
+      13,
       overhaul === 'TwinFolder' ? shopHome : alter(shopHome, { keys: setOf<string>(['other key']) }),
     )
   }
-  if (x.asked(12, among<Overhaul>(overhaul, 'Replaced', 'DamagedFolder', 'EmptyFolder'))) {
-    state.disk = x.wrote(13, null)
-    state.diskHome = x.wrote(14, null)
-    state.damaged = x.wrote(15, overhaul === 'DamagedFolder')
+  if (x.asked(14, among<Overhaul>(overhaul, 'Replaced', 'DamagedFolder', 'EmptyFolder'))) {
+    state.disk = x.wrote(15, null)
+    state.diskHome = x.wrote(16, null)
+    state.diskNames = x.wrote(17, emptyMap<NodeId, string>())
+    state.damaged = x.wrote(18, overhaul === 'DamagedFolder')
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:162 */
+/** spec/cluster/models/life-cycle.mu:178 */
 function describe(x: InstallationWork): void {
   const { config, state } = x
   const names = mapValues(
@@ -683,39 +707,44 @@ const settingsOfInstallation: Settings<InstallationConfig> = {
 }
 
 const sitesOfInstallation: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 138, column: 8, text: 'overhaul in { Renamed, Replaced }' },
-  /* 1 */ { kind: 'assign', file, line: 139, column: 7, text: 'name := "z"', field: 'name' },
-  /* 2 */ { kind: 'assign', file, line: 140, column: 7, text: 'listed[self] := name', field: 'listed' },
-  /* 3 */ { kind: 'assign', file, line: 141, column: 7, text: 'version := 1', field: 'version' },
-  /* 4 */ { kind: 'if', file, line: 143, column: 8, text: 'overhaul == Misnamed' },
-  /* 5 */ { kind: 'assign', file, line: 143, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
-  /* 6 */ { kind: 'if', file, line: 144, column: 8, text: 'overhaul == Rekeyed' },
-  /* 7 */ { kind: 'assign', file, line: 144, column: 30, text: 'key := "new key"', field: 'key' },
-  /* 8 */ { kind: 'if', file, line: 145, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
-  /* 9 */ { kind: 'assign', file, line: 146, column: 7, text: 'highest := highest + 2', field: 'highest' },
-  /* 10 */ { kind: 'assign', file, line: 147, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
-  /* 11 */ { kind: 'assign', file, line: 148, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
-  /* 12 */ { kind: 'if', file, line: 150, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
-  /* 13 */ { kind: 'assign', file, line: 151, column: 7, text: 'disk := None', field: 'disk' },
-  /* 14 */ { kind: 'assign', file, line: 152, column: 7, text: 'diskHome := None', field: 'diskHome' },
-  /* 15 */ { kind: 'assign', file, line: 153, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
-  /* 16 */ { kind: 'assign', file, line: 128, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
-  /* 17 */ { kind: 'assign', file, line: 132, column: 5, text: 'planned := None', field: 'planned' },
-  /* 18 */ { kind: 'if', file, line: 157, column: 8, text: 'not config.full' },
-  /* 19 */ { kind: 'assign', file, line: 157, column: 26, text: 'disk := Some(stored)', field: 'disk' },
-  /* 20 */ { kind: 'assign', file, line: 159, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
-  /* 21 */ { kind: 'assign', file, line: 177, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
-  /* 22 */ { kind: 'assign', file, line: 178, column: 5, text: 'version := version + 1', field: 'version' },
-  /* 23 */ { kind: 'assign', file, line: 189, column: 5, text: 'view := members', field: 'view' },
-  /* 24 */ { kind: 'assign', file, line: 190, column: 5, text: 'silent := members', field: 'silent' },
-  /* 25 */ { kind: 'assign', file, line: 191, column: 5, text: 'targets := {}', field: 'targets' },
-  /* 26 */ { kind: 'assign', file, line: 200, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 27 */ { kind: 'assign', file, line: 201, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 28 */ { kind: 'when', file, line: 202, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 29 */ { kind: 'if', file, line: 211, column: 8, text: 'job.task != taskMonitor' },
-  /* 30 */ { kind: 'assign', file, line: 212, column: 7, text: 'active := job.task == taskStart', field: 'active' },
-  /* 31 */ { kind: 'assign', file, line: 225, column: 5, text: 'targets[node] := request.name', field: 'targets' },
-  /* 32 */ { kind: 'assign', file, line: 233, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 0 */ { kind: 'if', file, line: 151, column: 8, text: 'overhaul in { Renamed, Replaced }' },
+  /* 1 */ { kind: 'assign', file, line: 152, column: 7, text: 'name := "z"', field: 'name' },
+  /* 2 */ { kind: 'assign', file, line: 153, column: 7, text: 'listed[self] := name', field: 'listed' },
+  /* 3 */ { kind: 'assign', file, line: 154, column: 7, text: 'version := 1', field: 'version' },
+  /* 4 */ { kind: 'if', file, line: 156, column: 8, text: 'overhaul == Misnamed' },
+  /* 5 */ { kind: 'assign', file, line: 156, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
+  /* 6 */ { kind: 'if', file, line: 157, column: 8, text: 'overhaul == EarlierFolder' },
+  /* 7 */ { kind: 'assign', file, line: 157, column: 36, text: 'diskHome := None', field: 'diskHome' },
+  /* 8 */ { kind: 'if', file, line: 158, column: 8, text: 'overhaul == Rekeyed' },
+  /* 9 */ { kind: 'assign', file, line: 158, column: 30, text: 'key := "new key"', field: 'key' },
+  /* 10 */ { kind: 'if', file, line: 159, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
+  /* 11 */ { kind: 'assign', file, line: 160, column: 7, text: 'highest := highest + 2', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 161, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
+  /* 13 */ { kind: 'assign', file, line: 162, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
+  /* 14 */ { kind: 'if', file, line: 164, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
+  /* 15 */ { kind: 'assign', file, line: 165, column: 7, text: 'disk := None', field: 'disk' },
+  /* 16 */ { kind: 'assign', file, line: 166, column: 7, text: 'diskHome := None', field: 'diskHome' },
+  /* 17 */ { kind: 'assign', file, line: 167, column: 7, text: 'diskNames := {}', field: 'diskNames' },
+  /* 18 */ { kind: 'assign', file, line: 168, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
+  /* 19 */ { kind: 'assign', file, line: 140, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
+  /* 20 */ { kind: 'assign', file, line: 144, column: 5, text: 'planned := None', field: 'planned' },
+  /* 21 */ { kind: 'if', file, line: 148, column: 8, text: 'diskNames != {}' },
+  /* 22 */ { kind: 'if', file, line: 172, column: 8, text: 'not config.full' },
+  /* 23 */ { kind: 'assign', file, line: 172, column: 26, text: 'disk := Some(stored)', field: 'disk' },
+  /* 24 */ { kind: 'assign', file, line: 174, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
+  /* 25 */ { kind: 'assign', file, line: 175, column: 28, text: 'diskNames := kept', field: 'diskNames' },
+  /* 26 */ { kind: 'assign', file, line: 193, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
+  /* 27 */ { kind: 'assign', file, line: 194, column: 5, text: 'version := version + 1', field: 'version' },
+  /* 28 */ { kind: 'assign', file, line: 205, column: 5, text: 'view := members', field: 'view' },
+  /* 29 */ { kind: 'assign', file, line: 206, column: 5, text: 'silent := members', field: 'silent' },
+  /* 30 */ { kind: 'assign', file, line: 207, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 31 */ { kind: 'assign', file, line: 216, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 32 */ { kind: 'assign', file, line: 217, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 33 */ { kind: 'when', file, line: 218, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 34 */ { kind: 'if', file, line: 227, column: 8, text: 'job.task != taskMonitor' },
+  /* 35 */ { kind: 'assign', file, line: 228, column: 7, text: 'active := job.task == taskStart', field: 'active' },
+  /* 36 */ { kind: 'assign', file, line: 241, column: 5, text: 'targets[node] := request.name', field: 'targets' },
+  /* 37 */ { kind: 'assign', file, line: 249, column: 5, text: 'targets := {}', field: 'targets' },
 ]
 
 const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
@@ -726,6 +755,7 @@ const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
     { name: 'key', shape: { kind: 'text' }, durable: true },
     { name: 'disk', shape: { kind: 'option', of: StoredShape }, durable: true },
     { name: 'diskHome', shape: { kind: 'option', of: HomeShape }, durable: true },
+    { name: 'diskNames', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: true },
     { name: 'damaged', shape: { kind: 'bool' }, durable: true },
     { name: 'planned', shape: { kind: 'option', of: OverhaulShape }, durable: true },
     { name: 'highest', shape: { kind: 'int' }, durable: true },
@@ -741,12 +771,13 @@ const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
 
 /**
  * A machine with its files, its state folder, its agent and its end of the ring. A crash leaves its resource running.
- * (spec/cluster/models/life-cycle.mu:100)
+ * (spec/cluster/models/life-cycle.mu:111)
  */
 export const Installation: Machine<InstallationConfig, InstallationState, {
   hears: Prepare
     | SaveCib
     | SaveHome
+    | SaveKeptNames
     | FirstCib
     | Synchronized
     | ReloadFile
@@ -761,6 +792,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     | MachineBooted
     | CibLoaded
     | HomeLoaded
+    | KeptNamesLoaded
     | Relisted
     | Ask
     | SupplyCib
@@ -778,7 +810,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
   kind: 'machine',
   name: 'Installation',
   module: 'cluster/models/life-cycle',
-  hash: '879c05cc07bbdb5390135f905df034986dea338c8a0ba804337e03879d82007f',
+  hash: '4090f7ec40026e251d0ac92d0efa12fe865870416a0a97a8ac555addff5a9db0',
   config: settingsOfInstallation.fields,
   phases: [],
   state: rulesOfInstallation.state,
@@ -788,6 +820,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     PrepareShape,
     SaveCibShape,
     SaveHomeShape,
+    SaveKeptNamesShape,
     FirstCibShape,
     SynchronizedShape,
     ReloadFileShape,
@@ -805,6 +838,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     MachineBootedShape,
     CibLoadedShape,
     HomeLoadedShape,
+    KeptNamesLoadedShape,
     RelistedShape,
     AskShape,
     SupplyCibShape,
@@ -877,14 +911,14 @@ function reactOfMachines(name: string): Reaction<MachinesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:247 */
+/** spec/cluster/models/life-cycle.mu:263 */
 function onMachineBooted(x: MachinesWork, { name: name2, formerly }: MachineBooted, node: NodeId): void {
   const { state } = x
   state.booted = x.wrote(0, put(state.booted, node, name2))
   state.running = x.wrote(1, without(state.running, setOf<string>([formerly])))
 }
 
-/** spec/cluster/models/life-cycle.mu:251 */
+/** spec/cluster/models/life-cycle.mu:267 */
 function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, node: NodeId): void {
   const { state } = x
   state.running = x.wrote(
@@ -894,33 +928,33 @@ function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, no
   x.assert(3, 'once', size(state.running) <= 1)
 }
 
-/** spec/cluster/models/life-cycle.mu:255 */
+/** spec/cluster/models/life-cycle.mu:271 */
 function onMachineFenced(x: MachinesWork, { name: name2, node: target }: MachineFenced, node: NodeId): void {
   const { state } = x
   x.assert(
     4,
     'fencesThatMachine',
     has(state.serving, target)
-      ? name2 === valueAt(state.serving, target, '256:65')
-      : among<string>(name2, valueAt(machines, target, '256:96'), 'z'),
+      ? name2 === valueAt(state.serving, target, '272:65')
+      : among<string>(name2, valueAt(machines, target, '272:96'), 'z'),
   )
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
 
-/** spec/cluster/models/life-cycle.mu:259 */
+/** spec/cluster/models/life-cycle.mu:275 */
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
-  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '261:22')))
+  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '277:22')))
   x.assert(
     8,
     'oneNodeEach',
-    itemAt(cluster.cib.nodes, host, '262:25').name === valueAt(state.booted, node, '262:57') &&
+    itemAt(cluster.cib.nodes, host, '278:25').name === valueAt(state.booted, node, '278:57') &&
       size(cluster.cib.nodes) === size(cluster.hosts),
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:264 */
+/** spec/cluster/models/life-cycle.mu:280 */
 function onTurnedAway(x: MachinesWork, node: NodeId): void {
   const { state } = x
   state.turnedAway = x.wrote(9, true)
@@ -933,16 +967,16 @@ const settingsOfMachines: Settings<MachinesConfig> = {
 }
 
 const sitesOfMachines: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 248, column: 5, text: 'booted[node] := name', field: 'booted' },
-  /* 1 */ { kind: 'assign', file, line: 249, column: 5, text: 'running := running - { formerly }', field: 'running' },
-  /* 2 */ { kind: 'assign', file, line: 252, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
-  /* 3 */ { kind: 'assert', file, line: 253, column: 18, text: 'size(running) <= 1' },
-  /* 4 */ { kind: 'assert', file, line: 256, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
-  /* 5 */ { kind: 'assign', file, line: 257, column: 5, text: 'running := running - { name }', field: 'running' },
-  /* 6 */ { kind: 'when', file, line: 260, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 7 */ { kind: 'assign', file, line: 261, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
-  /* 8 */ { kind: 'assert', file, line: 262, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
-  /* 9 */ { kind: 'assign', file, line: 264, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
+  /* 0 */ { kind: 'assign', file, line: 264, column: 5, text: 'booted[node] := name', field: 'booted' },
+  /* 1 */ { kind: 'assign', file, line: 265, column: 5, text: 'running := running - { formerly }', field: 'running' },
+  /* 2 */ { kind: 'assign', file, line: 268, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
+  /* 3 */ { kind: 'assert', file, line: 269, column: 18, text: 'size(running) <= 1' },
+  /* 4 */ { kind: 'assert', file, line: 272, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
+  /* 5 */ { kind: 'assign', file, line: 273, column: 5, text: 'running := running - { name }', field: 'running' },
+  /* 6 */ { kind: 'when', file, line: 276, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 7 */ { kind: 'assign', file, line: 277, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
+  /* 8 */ { kind: 'assert', file, line: 278, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
+  /* 9 */ { kind: 'assign', file, line: 280, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
 ]
 
 const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
@@ -957,12 +991,12 @@ const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
   draft: (before, write) => produce<MachinesState, Open<MachinesState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:239 */
+/** spec/cluster/models/life-cycle.mu:255 */
 export const Machines: Machine<MachinesConfig, MachinesState> = {
   kind: 'monitor',
   name: 'Machines',
   module: 'cluster/models/life-cycle',
-  hash: 'd715fa00312675b6dcc6cac972e84694399ab359e20a0047d9d09f459e7b92ae',
+  hash: 'a84f13deef80f0415fb759ff5a573f0187ef7adfc839c83c03ff71f4394bede9',
   config: settingsOfMachines.fields,
   phases: [],
   state: rulesOfMachines.state,
@@ -1011,7 +1045,7 @@ function reactOfFolders(name: string): Reaction<FoldersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:268 */
+/** spec/cluster/models/life-cycle.mu:284 */
 function onPlannedOfFolders(x: FoldersWork, { cluster }: Planned, node: NodeId): void {
   if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
   x.assert(1, 'ownCibOnly', cluster.source !== 'staging')
@@ -1025,9 +1059,9 @@ const settingsOfFolders: Settings<FoldersConfig> = {
 }
 
 const sitesOfFolders: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 269, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 270, column: 24, text: 'cluster.source != "staging"' },
-  /* 2 */ { kind: 'assert', file, line: 271, column: 29, text: 'cluster.source != "first"' },
+  /* 0 */ { kind: 'when', file, line: 285, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 286, column: 24, text: 'cluster.source != "staging"' },
+  /* 2 */ { kind: 'assert', file, line: 287, column: 29, text: 'cluster.source != "first"' },
 ]
 
 const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
@@ -1037,12 +1071,12 @@ const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
   draft: (before, write) => produce<FoldersState, Open<FoldersState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:267 */
+/** spec/cluster/models/life-cycle.mu:283 */
 export const Folders: Machine<FoldersConfig, FoldersState> = {
   kind: 'monitor',
   name: 'Folders',
   module: 'cluster/models/life-cycle',
-  hash: '7414ed9e5d9a2638862b961c83bd6317b4d396294b5032c80a2d56cfa4253944',
+  hash: 'e098654bcd15bb6ffd9e42ee0c8260e1c006b9793a61d7ceced1911182c53e59',
   config: settingsOfFolders.fields,
   phases: [],
   state: rulesOfFolders.state,
@@ -1091,12 +1125,12 @@ function reactOfSupplied(name: string): Reaction<SuppliedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:400 */
+/** spec/cluster/models/life-cycle.mu:416 */
 function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId): void {
   x.assert(
     0,
     'keepsListed',
-    itemAt(stored.current.lineage, 0, '401:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+    itemAt(stored.current.lineage, 0, '417:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
   )
 }
 
@@ -1107,7 +1141,7 @@ const settingsOfSupplied: Settings<SuppliedConfig> = {
 }
 
 const sitesOfSupplied: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 401, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+  /* 0 */ { kind: 'assert', file, line: 417, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
 ]
 
 const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
@@ -1117,12 +1151,12 @@ const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
   draft: (before, write) => produce<SuppliedState, Open<SuppliedState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:399 */
+/** spec/cluster/models/life-cycle.mu:415 */
 export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
   kind: 'monitor',
   name: 'Supplied',
   module: 'cluster/models/life-cycle',
-  hash: '9176ce41baef049e6f8bcad2758785af47b3152a5ef6bbba6d28c17b21c44fa5',
+  hash: '9df67ee7d216fc5f74431c2bc9129916b4799bb75836924a4d79971c02b76b91',
   config: settingsOfSupplied.fields,
   phases: [],
   state: rulesOfSupplied.state,
@@ -1137,4 +1171,98 @@ export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
   initial: (context, kept) => firstState(rulesOfSupplied, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfSupplied, context, state, input, watch),
   quick: quickStep(rulesOfSupplied, copyOfSupplied),
+}
+
+export interface StoredNamesConfig {}
+
+export interface StoredNamesState {
+  readonly fenced: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type StoredNamesGiven = Given<StoredNamesConfig>
+type StoredNamesReading = Reading<StoredNamesConfig, StoredNamesState>
+type StoredNamesWork = Work<StoredNamesConfig, StoredNamesState>
+
+/** The state before `start`. */
+function freshOfStoredNames(): StoredNamesState {
+  return {
+    fenced: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfStoredNames(state: StoredNamesState): Open<StoredNamesState> {
+  return {
+    fenced: state.fenced,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfStoredNames(name: string): Reaction<StoredNamesWork> {
+  return match<string, Reaction<StoredNamesWork>>(name)
+    .with('start', () => () => {})
+    .with('Planned', () => (x, { body, at }) => onPlannedOfStoredNames(x, body as Planned, at))
+    .with('MachineFenced', () => (x, { body, at }) => onMachineFencedOfStoredNames(x, body as MachineFenced, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/life-cycle.mu:470 */
+function onPlannedOfStoredNames(x: StoredNamesWork, { cluster }: Planned, node: NodeId): void {
+  if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
+  x.assert(1, 'keepsStoredName', itemAt(cluster.cib.nodes, valueAt(cluster.hosts, 3, '472:47'), '472:29').name === 'y')
+}
+
+/** spec/cluster/models/life-cycle.mu:474 */
+function onMachineFencedOfStoredNames(x: StoredNamesWork, { name: name2 }: MachineFenced, node: NodeId): void {
+  const { state } = x
+  state.fenced = x.wrote(2, state.fenced || name2 === 'y')
+}
+
+const settingsOfStoredNames: Settings<StoredNamesConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfStoredNames: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 471, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 472, column: 29, text: 'cluster.cib.nodes[cluster.hosts[3]].name == "y"' },
+  /* 2 */ { kind: 'assign', file, line: 474, column: 36, text: 'fenced := fenced or name == "y"', field: 'fenced' },
+]
+
+const rulesOfStoredNames: Rules<StoredNamesConfig, StoredNamesState> = {
+  state: [
+    { name: 'fenced', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfStoredNames,
+  react: reactOfStoredNames,
+  draft: (before, write) => produce<StoredNamesState, Open<StoredNamesState>>(before, write),
+}
+
+/**
+ * Constraints and fence devices know node 3 as `y`, as in the CIB of release 0.4.2, whereas the nodelist calls it `c`.
+ * (spec/cluster/models/life-cycle.mu:466)
+ */
+export const StoredNames: Machine<StoredNamesConfig, StoredNamesState> = {
+  kind: 'monitor',
+  name: 'StoredNames',
+  module: 'cluster/models/life-cycle',
+  hash: '2923d506e64280d6dd0797374865f94ecdf374057ca0df579a5cc47205d45587',
+  config: settingsOfStoredNames.fields,
+  phases: [],
+  state: rulesOfStoredNames.state,
+  timers: [],
+  receives: [],
+  hears: [PlannedShape, MachineFencedShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfStoredNames,
+  rules: rulesOfStoredNames,
+  configure: (self, given) => configure(settingsOfStoredNames, self, given),
+  initial: (context, kept) => firstState(rulesOfStoredNames, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfStoredNames, context, state, input, watch),
+  quick: quickStep(rulesOfStoredNames, copyOfStoredNames),
 }

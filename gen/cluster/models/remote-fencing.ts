@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '87addda2dc29f7e320a91829e984fe431594fed510d2945959cb39aec0a9f30f',
+  hash: '2d1d05c60ef5c9c65a77116ccca4e2c64ba038b386003cd25a8855fddc29f2f7',
   config: settings.fields,
   phases: [],
   state: rules.state,

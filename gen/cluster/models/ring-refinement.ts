@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '2cd66bcfcd2cf94feedc9f7ab27347f8e774e006d3d7ef77ede300c153fe2744',
+  hash: '4b20485a777e7369c07d60c5d09a5f1dbc38d0b7a431d99faf7f03fbe3d1a099',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '0a6b84edbbc3cc28ab82149c6179d88ae4765b7b66573dc0340bc8f17e4ccc74',
+  hash: 'fdff3469b1a07ba38944fa2386de7b1b6bf1b55b3e7c15e2501cb20859ab06c6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -251,7 +251,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: '0d50cc063d077107010a9b5ec5589b4d0c086e7046b26b0e08f646c4dc340fbf',
+  hash: 'bcb291a7675f7c77d338ce15364d987e9ea2dd0d36a85c22e1c950e78f786215',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -21,7 +21,7 @@ import { type Cluster, type Ended, EndedShape, type Run, RunShape } from '../../
 import { ticketed } from '../../cluster/models/cibs.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import type { Cib, Constraint, Ticket } from '../../policy/cib.ts'
-import { exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
+import { exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
 
 /** A site in which `web` needs the ticket `shop`, and `replica` may run only while the site does not own it. */
@@ -49,7 +49,10 @@ export function withOpposite(given2: Cluster, name2: string): Cluster {
   return alter(given2, { cib })
 }
 
-export interface TwoAgentsConfig {}
+export interface TwoAgentsConfig {
+  /** The probe of `web` fails while the replica runs. */
+  readonly probeFails: boolean
+}
 
 export interface TwoAgentsState {
   readonly services: SortedSet<string>
@@ -88,7 +91,7 @@ function react(name: string): Reaction<TwoAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/unowned.mu:35 */
+/** spec/cluster/models/unowned.mu:39 */
 function onRun(x: TwoAgentsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(2, job.task === taskStart)) {
@@ -101,33 +104,40 @@ function onRun(x: TwoAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/unowned.mu:39 */
+/** spec/cluster/models/unowned.mu:43 */
 function onTakes(x: TwoAgentsWork, { job }: Takes): void {
   finish(x, job)
 }
 
-/** spec/cluster/models/unowned.mu:40 */
+/** spec/cluster/models/unowned.mu:44 */
 function finish(x: TwoAgentsWork, job: Job): void {
-  const { state } = x
+  const { config, state } = x
   if (x.asked(0, job.task === taskStop)) {
     state.services = x.wrote(1, without(state.services, setOf<string>([job.name])))
   }
-  const code: number = job.task !== taskMonitor || has(state.services, job.name) ? exitOk : exitNotRunning
+  const fails = config.probeFails && job.name === 'web' && has(state.services, 'replica')
+  const code: number = job.task !== taskMonitor || has(state.services, job.name)
+    ? exitOk
+    : fails ? exitError : exitNotRunning
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<TwoAgentsConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'probeFails', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    probeFails: () => false,
+  },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == taskStop' },
-  /* 1 */ { kind: 'assign', file, line: 41, column: 31, text: 'services := services - { job.name }', field: 'services' },
-  /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'job.task == taskStart' },
-  /* 3 */ { kind: 'assign', file, line: 36, column: 32, text: 'services := services + { job.name }', field: 'services' },
-  /* 4 */ { kind: 'if', file, line: 37, column: 8, text: 'job.interval == 0' },
+  /* 0 */ { kind: 'if', file, line: 45, column: 8, text: 'job.task == taskStop' },
+  /* 1 */ { kind: 'assign', file, line: 45, column: 31, text: 'services := services - { job.name }', field: 'services' },
+  /* 2 */ { kind: 'if', file, line: 40, column: 8, text: 'job.task == taskStart' },
+  /* 3 */ { kind: 'assign', file, line: 40, column: 32, text: 'services := services + { job.name }', field: 'services' },
+  /* 4 */ { kind: 'if', file, line: 41, column: 8, text: 'job.interval == 0' },
 ]
 
 const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
@@ -147,7 +157,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'c9c2a04f78fc1d7246672108f911c3701f0d7db26c81f1dbca1cab278f2601a8',
+  hash: '7753630a03cfe47bafa44d918135ab69c118b09259224e25576ae19b25779aec',
   config: settings.fields,
   phases: [],
   state: rules.state,

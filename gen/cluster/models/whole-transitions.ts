@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '6115789975374c646b6bc7098d10d45cfa94a4738d7f08edad0ce82ed92d90e7',
+  hash: '18765db1ac07bc246913cbe387496ea3dea09b56b194165707eafa058b6a5fc0',
   config: settings.fields,
   phases: [],
   state: rules.state,

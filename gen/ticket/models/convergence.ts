@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'ba3deaeef5316d37b45406559e95b39755b24a5ec49b9cb7c4ef1f1c9bb99421',
+  hash: '5279529cf07f1121e58bc035ef774da577f95038cf84d172f4be65cf2e0bd0b4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: 'e918fc90520d1ce4f711f035ec4c8de1b2359b0be49a3da5136b9e33959d74af',
+  hash: 'fcf7c7fc33ef4a81a86d03920007f1112bb7f32c3cf3779d21cc7031873707b2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'a0e76bea57cb52a82fc2f6aa79d9640a44d9aa3a2998473ced212b4603b6fe4f',
+  hash: 'e22f762f83d4e04593b931672ded9bdcd5f656e22ed333c2ab7bb1efccf0f5e7',
   config: settings.fields,
   phases: [],
   state: rules.state,

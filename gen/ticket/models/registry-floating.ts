@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'd36f5c2d410e212a3e34c9c183381b15cdab4cbea3f1f5f477f5c27980ad7bb7',
+  hash: 'c0df7e8aeec2e4e4df46a3440b298f74bf4436d75cebccfa075680a244afad0a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '96e4603de65f17c6451fd67a84c7c7af8ff8db4f0a1a8773c09b36c800770e9a',
+  hash: '3ab4dcef90ffe1a75fa79a41c7942f68013bc23d86985a7be00b060ca585bc72',
   config: settings.fields,
   phases: [],
   state: rules.state,
