@@ -5,6 +5,7 @@ import { WrongRequest } from '../../../policy/wrong-request.ts'
 import { stateFolder } from '../../../runtime/control/state-folder.ts'
 import type { Request } from '../../../runtime/protocol/request.ts'
 import { agentRequests, type MetadataAnswer } from '../../../runtime/resources/agent-requests.ts'
+import { whyNoUnit } from '../../../runtime/resources/agents/unit-names.ts'
 import { type Ask, type NodeRequest, nodeAt } from '../../shared/live.ts'
 
 /** The cluster gives a fence agent these parameters with each call. */
@@ -43,6 +44,12 @@ export class Agents {
     throw new WrongRequest(
       found.length > 1 ? `${given} is ambiguous: write ${found.join(' or ')}` : await this.#unknown(given),
     )
+  }
+
+  /** Why no resource can have this agent. A template is installed, but only its instances can run. */
+  async whyUnusable(name: string): Promise<string | undefined> {
+    const unit = /^(?:systemd:|service:(?=.*@))(.*)/.exec(name)?.[1]
+    return (unit === undefined ? undefined : whyNoUnit(unit)) ?? this.whyMissing(name)
   }
 
   async whyMissing(name: string): Promise<string | undefined> {

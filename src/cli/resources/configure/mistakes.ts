@@ -49,7 +49,7 @@ function checkerOf(root: Element, agents: Agents): (one: CibObject) => Promise<M
     const template = templates.filter(other => idOf(other) === one.attributes.template)
     const { class: standard, provider, type } = (template[0] ?? one).attributes
     const agent = [standard, provider, type].filter(Boolean).join(':')
-    const missing = await agents.whyMissing(agent)
+    const missing = await agents.whyUnusable(agent)
     if (missing !== undefined) return [{ at: one, message: `${idOf(one)}: ${missing}` }]
     const metadata = /^(?:systemd|lsb|service):/.test(agent) ? { parameters: [] } : await agents.metadataOf(agent)
     // The metadata of a Linux-HA plugin is that of the fence agent which replaces it.

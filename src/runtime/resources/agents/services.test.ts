@@ -50,14 +50,46 @@ test('a missing unit is not installed, and its stop succeeds', async () => {
   const absent = { ...unit, type: 'absent' }
   expect(await executor.run(operation('start', absent))).toMatchObject({ status: 7, code: 5 })
   expect(await executor.run(operation('stop', absent))).toEqual({ status: 0, code: 0 })
-  for (const type of ['--all', 'we*', 'a b'])
-    expect(await executor.run(operation('stop', { ...unit, type }))).toMatchObject({ status: 7, code: 5 })
+  for (const type of ['--all', 'we*', 'a b', 'tunnel@', 'tunnel@.service', 'tunnel@.socket', '@a', 'a'.repeat(248)])
+    for (const standard of ['systemd', 'service']) {
+      const call = (task: string) => executor.run(operation(task, { ...unit, standard, type }))
+      for (const task of ['monitor', 'start']) expect(await call(task)).toMatchObject({ status: 7, code: 5 })
+      expect(await call('stop')).toEqual({ status: 0, code: 0 })
+      expect(executor.whyMissing?.({ standard, provider: '', type })).toMatch(/template|not a valid/)
+    }
   expect(calls()).toEqual(['start absent', 'stop absent'])
+  for (const type of ['tunnel@a', 'tunnel@a@', 'a.b@c.socket', 'srv-a.mount'])
+    expect(executor.whyMissing?.({ ...unit, type })).toBeUndefined()
+})
+
+test.each([
+  'Warning! D-Bus connection terminated.\nFailed to wait for response: Connection reset by peer',
+  'Failed to retrieve unit state: Message recipient disconnected from message bus without replying',
+  'Failed to connect to bus: Connection refused',
+  'Failed to stop web.service: Transport endpoint is not connected',
+])('a call that loses its connection to systemd is repeated (%#)', async error => {
+  const { executor, folder, script } = bench()
+  script(
+    'bin/systemctl',
+    `cd ${folder}; case $1 in start) echo active >state;; stop) echo inactive >state;; esac
+    if rm lost 2>/dev/null; then [ $1 != is-active ] || cat state; else touch lost; echo '${error}' >&2; exit 1; fi`,
+  )
+  const codes: number[] = []
+  for (const task of ['start', 'monitor', 'stop', 'monitor'])
+    codes.push((await executor.run(operation(task, unit))).code)
+  expect(codes).toEqual([0, 0, 0, 7])
+})
+
+test('a job that has failed is not repeated', async () => {
+  const { executor, folder, script } = bench()
+  script('bin/systemctl', `echo $1 >>${folder}/asked; echo Job for web.service failed. >&2; exit 1`)
+  expect(await executor.run(operation('start', unit))).toMatchObject({ status: 0, code: 1 })
+  expect(readFileSync(`${folder}/asked`, 'utf8')).toBe('start\n')
 })
 
 test('where systemd does not answer, a unit is neither running nor stopped', async () => {
   const { executor, script } = bench()
-  script('bin/systemctl', 'echo Failed to connect to bus >&2; exit 1')
+  script('bin/systemctl', 'echo System has not been booted with systemd >&2; echo Failed to connect to bus >&2; exit 1')
   const reason = 'Failed to connect to bus'
   expect(await executor.run(operation('monitor', unit))).toEqual({ status: 4, code: 1, reason })
 })

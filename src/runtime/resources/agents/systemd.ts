@@ -4,6 +4,7 @@ import { type ActionResult, codes, type Operation, statuses } from './operation.
 import type { AgentPaths } from './paths.ts'
 import { type Outcome, pause, type RunControl, runProgram } from './program.ts'
 import { notInstalled, resultOf, unimplemented } from './results.ts'
+import { whyNoUnit } from './unit-names.ts'
 
 /** The exit code of `systemctl` for an unknown unit. */
 const noSuchUnit = 5
@@ -16,9 +17,11 @@ const ownUnit = 'muster.service'
  */
 export async function runSystemd(operation: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
   const { type, task, timeout } = operation
-  if (!/^[\w:.@\\][\w:.@\\-]*$/.test(type)) return notInstalled(`'${type}' is not a valid systemd unit name`)
+  const invalid = whyNoUnit(type)
+  // A unit that cannot exist is stopped. A failed stop would get the node fenced.
+  if (invalid !== undefined) return task === 'stop' ? { status: statuses.done, code: codes.ok } : notInstalled(invalid)
   const override = overrideOf(type, control.system.unitFolder)
-  const reload = () => systemctl(['daemon-reload'], paths, control)
+  const reload = () => persisting(['daemon-reload'], paths, control)
   if (override && task === 'start' && written(override, type, control)) {
     const outcome = await reload()
     if (outcome.kind !== 'exited') return resultOf(outcome, task, timeout, () => codes.generic)
@@ -30,6 +33,24 @@ export async function runSystemd(operation: Operation, paths: AgentPaths, contro
 
 function systemctl(args: readonly string[], paths: AgentPaths, control: RunControl): Promise<Outcome> {
   return runProgram({ file: 'systemctl', args, env: { PATH: paths.path, LC_ALL: 'C' } }, control)
+}
+
+/** The errors of a `systemctl` that could not reach systemd, or has lost it. They say nothing about the unit. */
+const disconnected =
+  /D-Bus connection|connect to (?:\w+ scope )?bus|Connection (?:reset|refused|timed out)|disconnected|not connected|Broken pipe|(?:receive a|No) reply|wait for response|org\.freedesktop\.systemd1/i
+
+/**
+ * Repeats a call that has lost its connection, as during `systemctl daemon-reexec`, for as long as the action has time. The job goes on
+ * meanwhile, and a repeated start or stop joins it.
+ */
+async function persisting(args: readonly string[], paths: AgentPaths, control: RunControl): Promise<Outcome> {
+  for (let ms = 100; ; ms = Math.min(1_000, ms * 2)) {
+    const outcome = await systemctl(args, paths, control)
+    if (outcome.kind !== 'exited' || outcome.code === 0 || !disconnected.test(outcome.errors)) return outcome
+    const isHopeless = /not been booted with systemd/.test(outcome.errors)
+    if (isHopeless || control.until - control.system.clock.now() < 2 * ms) return outcome
+    await pause(ms, control)
+  }
 }
 
 function isService(unit: string): boolean {
@@ -76,7 +97,7 @@ async function runUnit(
   control: RunControl,
   isOrdered: boolean,
 ): Promise<ActionResult> {
-  const call = (verb: string) => systemctl([verb, type], paths, control)
+  const call = (verb: string) => persisting([verb, type], paths, control)
   const ended = (outcome: Outcome) => resultOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
 
   if (task === 'start' || task === 'stop') {
