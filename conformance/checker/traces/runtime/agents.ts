@@ -121,14 +121,19 @@ function nameOfJob({ name, number, task, interval }: Job): string {
 
 /** What speaks against an agent's having returned this code. */
 function contradiction(
-  { task, interval, class: standard }: Job,
+  { task, interval, class: standard, type }: Job,
   code: number,
   processes: readonly Process[],
 ): string | undefined {
   const last = processes.at(-1)
   if (!last) {
     const isRecordOnly = task === 'expect' || (standard === 'stonith' && task !== 'start' && interval === 0)
-    return stateCodes.includes(code) && !isRecordOnly ? 'its agent never ran' : undefined
+    // systemd refuses every call for a template or an invalid name, so such a unit is stopped without one.
+    const isNoUnit =
+      /^(?:systemd|service)$/.test(standard) && /^[^@]*@(?:\.\w+)?$|^[-@]|^\.\w+$|[^\w:.@\\-]|.{248}/.test(type)
+    return stateCodes.includes(code) && !isRecordOnly && !(isNoUnit && task === 'stop')
+      ? 'its agent never ran'
+      : undefined
   }
   if (last.standard === 'systemd') return unitContradiction(last.task, code, processes)
   if (last.code === undefined) return 'its process had not exited'
