@@ -3,6 +3,8 @@ import { childrenOf, type Element, readVerbatim, within } from './xml.ts'
 
 /** The description that a resource or fence agent prints of itself (OCF resource agent API 1.1, "Meta-data"). */
 export interface AgentMetadata {
+  /** The version of the API that the agent follows. It is empty if the agent names none. */
+  readonly standard: string
   readonly summary: string
   readonly description: string
   readonly parameters: readonly AgentParameter[]
@@ -16,6 +18,10 @@ export interface AgentParameter {
   readonly required: boolean
   readonly deprecated: boolean
   readonly reloadable: boolean
+  /** As in OCF 1.0: no two resources may have the same value, and a change of it needs a restart. */
+  readonly unique: boolean
+  /** No two resources may have the same values for all parameters of this group. */
+  readonly uniqueGroup: string | undefined
   readonly default: string | undefined
   /** The earlier name of this parameter, which still works. */
   readonly obsoletes: string | undefined
@@ -27,6 +33,7 @@ export function readAgentMetadata(output: string): AgentMetadata | undefined {
   const { root } = readVerbatim(output.slice(Math.max(0, output.indexOf('<resource-agent'))), '')
   if (root?.name !== 'resource-agent') return undefined
   return {
+    standard: textOf(root, 'version'),
     summary: textOf(root, 'shortdesc') || (root.attributes.shortdesc ?? ''),
     description: textOf(root, 'longdesc'),
     parameters: childrenOf(within(root, 'parameters'), 'parameter').map(parameterOf),
@@ -42,6 +49,8 @@ function parameterOf(one: Element): AgentParameter {
     required: isSet('required'),
     deprecated: isSet('deprecated') || within(one, 'deprecated') !== undefined,
     reloadable: isSet('reloadable'),
+    unique: isSet('unique'),
+    uniqueGroup: one.attributes['unique-group'] || undefined,
     default: within(one, 'content')?.attributes.default || undefined,
     obsoletes: one.attributes.obsoletes,
   }

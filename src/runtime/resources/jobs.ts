@@ -64,7 +64,11 @@ export function jobRunner(
     const drift = calls.driftOf(job)
     const metadata = await (drift?.names.length ? metadataOf(drift.running) : undefined)
     const change = drift
-      ? parameterChange(setOf(drift.names), drift.ofStart, setOf(metadata?.reloadable ?? []))
+      ? parameterChange(
+          setOf(drift.names),
+          drift.ofStart,
+          setOf(drift.names.filter(name => metadata?.isReloadable(name))),
+        )
       : 'Restarting'
     sendSignal(rec({ kind: 'ParametersCompared', job, change }))
   }
@@ -103,8 +107,9 @@ export function jobRunner(
     const omitNotice = stops === 'never settles' && notice?.planned === 'Local' && (await metadataOf(called)).settles
     const operation = omitNotice ? withoutNotice(called) : called
     inherited?.note(job, operation)
+    const action = job.task === 'reload-agent' ? { action: (await metadataOf(operation)).reload } : undefined
     const [ended, settling] = await Promise.all([
-      job.task === 'expect' ? recordedOnly : throttle.run(operation, delay),
+      job.task === 'expect' ? recordedOnly : throttle.run({ ...operation, ...action }, delay),
       stops === 'settles' && notice?.planned === 'Local' && metadataOf(operation).then(one => one.settles),
     ])
     if (settling) sendSignal(rec({ kind: 'Settles', job }))

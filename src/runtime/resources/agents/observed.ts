@@ -27,5 +27,7 @@ export function observedCall(
   }
   if (file === 'systemctl') return { standard: 'systemd', action: args[0] ?? '' }
   const [action = '', subject] = [args.at(-1), env.OCF_RESOURCE_INSTANCE]
-  return subject === undefined ? { standard: 'lsb', action } : { standard: 'ocf', action, subject }
+  if (subject === undefined) return { standard: 'lsb', action }
+  // This is the name of the task in OCF 1.0.
+  return { standard: 'ocf', action: action === 'reload' ? 'reload-agent' : action, subject }
 }

@@ -35,7 +35,12 @@ export async function runOcf(operation: Operation, paths: AgentPaths, control: R
       MUSTER_STATE: paths.state ?? '',
     }),
   }
-  return resultOf(await runProgram({ file, args: [...args, task], env }, control), task, timeout, ocfCode)
+  return resultOf(
+    await runProgram({ file, args: [...args, operation.action ?? task], env }, control),
+    task,
+    timeout,
+    ocfCode,
+  )
 }
 
 /** The environment of an OCF agent. Agents are stateless, so every call gets all parameters. */

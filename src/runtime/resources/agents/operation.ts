@@ -9,6 +9,8 @@ export interface Operation {
   readonly type: string
   /** start, stop, monitor, promote, demote, notify, migrate_to, migrate_from, reload-agent, meta-data, validate-all. */
   readonly task: string
+  /** The agent's name for the task, if it has another. */
+  readonly action?: string
   /** Milliseconds; 0 for a non-recurring action. */
   readonly interval: number
   /** Milliseconds. */

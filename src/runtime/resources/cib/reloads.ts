@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../../gen/cluster/messages.ts'
 import { parameterChange } from '../../../../gen/cluster/reload.ts'
 import { setOf } from '../../../core/value.ts'
-import type { agentMetadata } from '../metadata.ts'
+import { type agentMetadata, metadataCallFor } from '../metadata.ts'
 import { parametersOf, startParametersOf } from '../operations.ts'
 
 /** For a dry run: those of the `changed` resources that would reload instead of restarting, according to this node's agents. */
@@ -16,9 +16,7 @@ export async function reloadsBetween(
   for (const resource of changed) {
     const entry = entries.get(resource)
     if (entry?.sort !== 'Primitive') continue
-    const { class: standard, provider, type } = entry
-    const call = { resource, standard, provider, type, task: 'meta-data', interval: 0, timeout: 0 }
-    const reloadable = setOf((await metadataOf({ ...call, parameters: new Map(), meta: new Map() })).reloadable)
+    const { isReloadable } = await metadataOf(metadataCallFor(entry))
     const needsRestart = [...after.hosts].some(([id, host]) => {
       const [old, now] = [
         startParametersOf(before, before.hosts.get(id) ?? -1, resource),
@@ -26,7 +24,7 @@ export async function reloadsBetween(
       ]
       const names = [...old.keys(), ...now.keys()].filter(name => old.get(name) !== now.get(name))
       const ofStart = names.some(name => parametersOf(after, host, resource).get(name) !== now.get(name))
-      return parameterChange(setOf(names), ofStart, reloadable) === 'Restarting'
+      return parameterChange(setOf(names), ofStart, setOf(names.filter(isReloadable))) === 'Restarting'
     })
     if (!needsRestart) reloads.push(resource)
   }
