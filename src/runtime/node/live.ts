@@ -8,6 +8,7 @@ import type { Request } from '../protocol/request.ts'
 import { salvage } from '../resources/lost-state.ts'
 import { withCurrentCib } from '../resources/migration.ts'
 import { type ParentOptions, parentService } from '../satellites/parent-service.ts'
+import { familyWatch } from './address-family.ts'
 import { withBackgroundWork } from './background-work.ts'
 import { nodeDescriber } from './cluster-files.ts'
 import { createPeers, type PeerOptions, type Peers } from './peers.ts'
@@ -26,6 +27,8 @@ interface LiveOptions
     service.IpcOptions {
   /** The settings of a node that is a parent of satellites. */
   readonly parenthood?: ParentOptions
+  /** The family in use, if the host names have the other too, and the time within which a peer would have answered. */
+  readonly ambiguity?: { readonly family: 4 | 6; readonly patienceMs: number }
 }
 
 /** The services receive signals in this order, and shut down in the reverse order. */
@@ -36,6 +39,7 @@ const services: readonly service.NodeService<LiveOptions>[] = [
   service.configuration,
   service.cfg,
   service.watchdog,
+  service.addressFamily,
   service.leave,
   service.satellites,
   service.groups,
@@ -90,7 +94,9 @@ export async function startLive(given: LiveOptions): Promise<Live> {
       lost &&
       options.configuration &&
       nodeDescriber(host, options.configuration.first, parenthood?.listing, lost.isDamaged())
-    const ring = service.ringNode({ node, daemon, host, transport, peers, parent, describer }, options)
+    const { ambiguity } = options
+    const family = ambiguity && familyWatch(ambiguity.family, ambiguity.patienceMs, daemon.system.clock, log)
+    const ring = service.ringNode({ node, daemon, host, transport, peers, parent, describer, family }, options)
     host.serve(services.flatMap(create => create(ring, options)))
     if (options.ipc) await service.serveIpc(ring)
     const address = `${options.addresses.get(node.self)}:${options.port}`

@@ -31,6 +31,7 @@ import type { Transport } from '../ring/udp.ts'
 import { nodeLists } from '../satellites/listing.ts'
 import type { ParentService } from '../satellites/parent-service.ts'
 import { steeringService } from '../satellites/steering.ts'
+import type { FamilyWatch } from './address-family.ts'
 import { clockSteps } from './clock-steps.ts'
 import { type NodeDescriber, nodelistOf } from './cluster-files.ts'
 import { decisionLog, memberLog } from './logs.ts'
@@ -45,6 +46,8 @@ interface NodeParts {
   readonly parent: ParentService | undefined
   /** Present if the node runs resources. */
   readonly describer: NodeDescriber | undefined
+  /** Present if the nodes' host names have addresses of both families. */
+  readonly family: FamilyWatch | undefined
 }
 
 /** The parts of a running node that its services share. */
@@ -133,6 +136,8 @@ export const watchdog: NodeService<WatchdogOptions> = ({ daemon, host }, { watch
 
 export const clock: NodeService = ({ daemon }) => [clockSteps(daemon.system.clock, daemon.log)]
 
+export const addressFamily: NodeService = ({ family }) => (family ? [family] : [])
+
 export const leave: NodeService = ({ daemon, host }) => [leaveService(host, daemon.system.clock)]
 
 export const satellites: NodeService = ({ daemon, host, peers, parent, reloads }) => {
@@ -178,9 +183,9 @@ export interface ResourceOptions extends ResourceServiceOptions {
   readonly members?: readonly Member[]
 }
 
-export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers, describer }, options) => {
+export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers, describer, family }, options) => {
   if (!options.members) return []
-  const controller = resourceService(daemon, host, options, peers.members, withTools)
+  const controller = resourceService(daemon, host, options, peers.members, withTools, () => family?.notes() ?? [])
   return [
     describer ?? {},
     reporting(daemon.log, memberLog(peers.nameOf, daemon.log)),

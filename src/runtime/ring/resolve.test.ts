@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readCorosyncConf } from '../../formats/corosync-conf.ts'
-import { resolveAddresses } from './resolve.ts'
+import { ambiguousFamily, resolveAddresses } from './resolve.ts'
 
 async function lookup(name: string) {
   const found = { a: ['192.0.2.1', '2001:db8::1'], b: ['2001:db8::2', '192.0.2.2'], old: ['192.0.2.3'] }[name]
@@ -28,4 +28,14 @@ test('all nodes of a link get one family, or the error names the node', async ()
   for (const other of ['old', '192.0.2.3']) expect(await resolved('', 'b', other)).toEqual(['192.0.2.2', '192.0.2.3'])
   await expect(resolved('ip_version: ipv6', 'a', 'old')).rejects.toThrow('node 2 (old) has no IPv6 address')
   await expect(resolved('', 'a', 'typo')).rejects.toThrow('the name typo of node 2 does not resolve (ENOTFOUND)')
+})
+
+test.each([
+  [['a', 'b'], [6, 4], 6],
+  [['a', 'b'], [4], 4],
+  [['a', 'old'], [6, 4], undefined],
+  [['a', '192.0.2.3'], [6, 4], undefined],
+])('of the names %j in the families %j, the ambiguous one is %s', async (names, families, family) => {
+  const nodes = names.map((address, i) => ({ id: i + 1, address }))
+  expect(await ambiguousFamily(nodes, await resolveAddresses(nodes, families, lookup), lookup)).toBe(family)
 })

@@ -34,6 +34,20 @@ export async function resolveAddresses(
   throw new Error(`${obstacles.join(', and ')}; all nodes need one family that ip_version allows`)
 }
 
+/** The family of the `used` addresses, if the nodes' host names would all resolve in the other one too. */
+export async function ambiguousFamily(
+  nodes: readonly Listed[],
+  used: ReadonlyMap<NodeId, string>,
+  resolver: Resolver = lookup,
+): Promise<4 | 6 | undefined> {
+  if (nodes.length < 2 || nodes.some(one => isIP(one.address))) return undefined
+  const family = isIP([...used.values()][0] ?? '') === 6 ? 6 : 4
+  return resolveAddresses(nodes, [family === 6 ? 4 : 6], resolver).then(
+    () => family,
+    () => undefined,
+  )
+}
+
 async function addressesOf({ id, address }: Listed, resolver: Resolver): Promise<readonly string[]> {
   if (isIP(address)) return [address]
   try {
