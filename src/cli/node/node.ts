@@ -28,7 +28,7 @@ import { type Planner, realPlanner } from '../../runtime/resources/planning/plan
 import type { WatchdogDevice } from '../../runtime/resources/watchdog/device.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
-import { resolveAddresses } from '../../runtime/ring/resolve.ts'
+import { ambiguousFamily, resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { withKey } from '../../runtime/satellites/listing.ts'
 import { parentConfig } from '../../runtime/satellites/parent-service.ts'
 import type { SatellitesFile } from '../../runtime/satellites/satellites-file.ts'
@@ -115,8 +115,9 @@ async function runRingNode(options: NodeOptions): Promise<number> {
   if ('refused' in made) return fail(`${conf.file}: ${made.refused.join('; ')}`, misuse)
   if (cluster && !hasRunBefore(setup)) {
     const cost = await checkPlanCost(cluster.cib, planLimitsOf(made.node))
-    if ('error' in cost) return fail(`${options.cib}: ${cost.error}`, misuse)
-    for (const text of cost.warnings) process.stderr.write(`muster node: ${options.cib}: warning: ${text}\n`)
+    // It is not refused, because a running cluster may have it already, and then needs this node.
+    for (const text of 'error' in cost ? [cost.error] : cost.warnings)
+      process.stderr.write(`muster node: ${options.cib}: warning: ${text}\n`)
   }
   return runConfigured(setup, made.node, cluster !== undefined)
 }
@@ -144,7 +145,7 @@ async function initialCluster(file: string, setup: Setup): Promise<Cluster | num
   const { members, satelliteList } = setup
   const stored = hasRunBefore(setup)
   const isListed = (id: number) => satelliteList?.satellites.has(id) === true
-  const cib = await loadCib(file, members, { stored, isListed }, stored ? 'lossy' : 'exact')
+  const cib = await loadCib(file, members, { stored, unused: stored, isListed }, stored ? 'lossy' : 'exact')
   process.stderr.write(cib.findings)
   return cib.cluster ? withEncryptedSource(cib.cluster) : misuse
 }
@@ -231,9 +232,11 @@ async function liveOptions(
   const { authkey } = options
   const { knet, keyfiles } = await wireOf(conf, authkey, log)
   const first = loaded({ conf, text }, addresses, { knet, keyfiles })
+  const family = await ambiguousFamily(conf.nodes, addresses)
   return {
     node,
     addresses,
+    ...(family && { ambiguity: { family, patienceMs: 2 * conf.totem.token } }),
     port: conf.totem.port,
     blockUnlisted: conf.totem.blockUnlistedIps,
     folder,

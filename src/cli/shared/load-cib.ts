@@ -37,7 +37,7 @@ export async function openCib(file: string): Promise<OpenedCib> {
   return { root: undefined, ...(await loaded(file, 'lossy', read)) }
 }
 
-/** Reads and validates a CIB for nodes to run, and supplies missing ids. Nodes accept only XML, since the text readers make assumptions. */
+/** Reads and validates a CIB for nodes to run, and corrects its ids and schema. Nodes accept only XML, since the text readers make assumptions. */
 export async function loadCib(
   file: string,
   members: readonly Member[],
@@ -47,11 +47,13 @@ export async function loadCib(
   const toolsOf = (await import('../../runtime/resources/agents/tools.ts')).installedTools()
   const { admit } = await import('../../runtime/resources/admission.ts')
   const { withMissingIds } = await import('../../formats/cib/missing-ids.ts')
+  const { withCorrectedSchema } = await import('../../formats/cib/fitting-schema.ts')
   let warned = ''
   const found = await loaded(file, fidelity, async given => {
     const { root } = readVerbatim(given, file)
-    const { text, warnings } = root ? withMissingIds(root, given, file) : { text: given, warnings: [] }
-    warned = rendered(warnings, file, given)
+    const completed = root ? withMissingIds(root, given, file) : { text: given, warnings: [] }
+    const { text, warnings } = root ? withCorrectedSchema(root, completed.text, file) : completed
+    warned = rendered([...completed.warnings, ...warnings], file, given)
     return { ...admit(text, file, members, { toolsOf, ...validation, ...(text === given && { tree: root }) }), text }
   })
   return { cluster: undefined, ...found, findings: warned + found.findings }

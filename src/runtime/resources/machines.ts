@@ -2,6 +2,7 @@ import type { AttributesState } from '../../../gen/cluster/attributes.ts'
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { FenceHistoryState } from '../../../gen/cluster/fence-history.ts'
 import type { FenceSchedulerState } from '../../../gen/cluster/fence-scheduler.ts'
+import type { FencerState } from '../../../gen/cluster/fencer.ts'
 import type { LeasesState } from '../../../gen/cluster/leases.ts'
 import type { NodelistState } from '../../../gen/cluster/nodelist.ts'
 import type { RemoteNodesState } from '../../../gen/cluster/remote-nodes.ts'
@@ -16,6 +17,7 @@ interface States {
   readonly Controller: ControllerState
   readonly FenceHistory: FenceHistoryState
   readonly FenceScheduler: FenceSchedulerState
+  readonly Fencer: FencerState
   readonly Leases: LeasesState
   readonly Nodelist: NodelistState
   readonly Parent: ParentState

@@ -33,7 +33,7 @@ export function replacementOf(
   {
     lenient,
     ...validation
-  }: Pick<Validation, 'tree' | 'isListed' | 'previous' | 'satellites'> & { readonly lenient?: boolean } = {},
+  }: Pick<Validation, 'tree' | 'stored' | 'isListed' | 'previous' | 'satellites'> & { readonly lenient?: boolean } = {},
 ): Replacement | { readonly error: string } {
   const before = lenient ? configurationOf(current) : undefined
   const known = () =>

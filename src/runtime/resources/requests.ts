@@ -48,6 +48,10 @@ export interface RequestsOptions {
   /** How long a request waits for the ring, in milliseconds. */
   readonly patience: () => number
   readonly checkCost?: CostCheck
+  /** Called with each new CIB, before it is sent. */
+  readonly beforeChange?: (next: Cluster) => void
+  /** The notes of the node's other services for the status. */
+  readonly notes?: () => readonly string[]
   /** The nodes that corosync.conf currently lists. */
   readonly members: () => readonly Member[]
 }
@@ -61,7 +65,7 @@ const unconfirmed = 'the request was not confirmed by all members, and may still
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
 export function createRequests(
-  { node, state, members, patience, checkCost }: RequestsOptions,
+  { node, state, members, patience, checkCost, beforeChange, notes }: RequestsOptions,
   context: ResourceContext,
 ): Requests {
   const { cluster, sendSignal, system } = context
@@ -72,9 +76,19 @@ export function createRequests(
   let onSynchronized: (() => void) | undefined
   const controller = () => machineState(node, state(), 'Controller') as ControllerState
   const replicator = () => machineState(node, state(), 'Replicator')
-  const nodes = (partial = true) => membersFor(members(), controller(), { agreed: replicator()?.names, partial })
+  const nodes = (partial = true) =>
+    membersFor(members(), controller(), { agreed: replicator()?.names, keptNames: replicator()?.keptNames, partial })
   const editor = createEditor(
-    { node, state, patience, checkCost, members: nodes, revise: edit => order('Revise', { edit }), supply },
+    {
+      node,
+      state,
+      patience,
+      checkCost,
+      beforeChange,
+      members: nodes,
+      revise: edit => order('Revise', { edit }),
+      supply,
+    },
     context,
   )
 
@@ -195,8 +209,10 @@ export function createRequests(
 
   function ask(request: ClusterRequest): Json | Promise<Json> {
     switch (request.do) {
-      case 'resources':
-        return (resourcesStatus(node, state()) ?? null) as unknown as Json
+      case 'resources': {
+        const status = resourcesStatus(node, state())
+        return (status ? { ...status, notes: [...(notes?.() ?? []), ...status.notes] } : null) as unknown as Json
+      }
       case 'resources-configure':
         return replace(request.cib)
       case 'resources-cleanup':

@@ -1,10 +1,10 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import type { LeaseExpired } from '../../../gen/cluster/leases.ts'
-import type { Cluster, Obey } from '../../../gen/cluster/messages.ts'
+import type { Cluster, Loaded, Obey } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec, setOf } from '../../core/value.ts'
 import type { Json } from '../../trace/values.ts'
-import { reporting } from '../daemon/reporting.ts'
+import { reporting, tryToReport } from '../daemon/reporting.ts'
 import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
@@ -80,6 +80,8 @@ interface ResourcesOptions extends RequestsOptions {
   readonly system?: System & AgentSystem
   readonly executor: Executor
   readonly withTools?: WithTools
+  /** The warnings about the cost of a stored CIB's plans. */
+  readonly storedCost?: (cib: Cluster['cib']) => readonly string[]
   readonly log: Log
 }
 
@@ -114,10 +116,10 @@ export function createResources(options: ResourcesOptions): Resources {
   }
   const inherited = { ...record, announce }
   const running = jobs(context, inherited)
-  const requests = createRequests(options, context)
+  const attributes = attributeRequests(options, context)
+  const requests = createRequests({ ...options, beforeChange: attributes.revealFor }, context)
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
-  const attributes = attributeRequests(options, context)
   const actions = actionCounts(context)
   const confirmations = roleConfirmations(
     { self: node.self, controller, order: requests.order, forget: record.forget },
@@ -141,6 +143,11 @@ export function createResources(options: ResourcesOptions): Resources {
     },
     // The controller emits `RosterChanged` under this name after each event.
     RosterIs: () => record.remember(controller().roles.get(node.self)),
+    Loaded: signal =>
+      tryToReport(log, () => {
+        for (const text of options.storedCost?.((signal as Loaded).cluster.cib) ?? [])
+          log('cib', `the stored CIB is costly: ${text}`, 'warning')
+      }),
     ReadClock: () => sendSignal(rec({ kind: 'ClockRead', reading: localTime(clock) })),
     Obey: signal => {
       const { order, from } = signal as Obey

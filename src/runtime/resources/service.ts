@@ -10,7 +10,7 @@ import { realAgents } from './agents/system.ts'
 import type { Member } from './cluster.ts'
 import { patienceOf } from './patience.ts'
 import { planLimitsOf } from './planning/limits.ts'
-import { checkPlanCost } from './planning/plan-cost.ts'
+import { checkPlanCost, storedCostWarnings } from './planning/plan-cost.ts'
 import type { Planner } from './planning/planner.ts'
 import { createResources, type WithTools } from './resources.ts'
 
@@ -31,6 +31,7 @@ export function resourceService(
   { folder, control = controlPath(folder), agents = realAgents, planner }: ResourceServiceOptions,
   members: () => readonly Member[],
   withTools: WithTools,
+  notes: () => readonly string[],
 ): Service {
   const { log } = daemon
   const system = { ...agents, ...daemon.system }
@@ -61,6 +62,8 @@ export function resourceService(
     node,
     patience: () => patienceOf(configured()),
     checkCost: (cib, current) => checkPlanCost(cib, planLimitsOf(configured()), current, planner),
+    storedCost: cib => storedCostWarnings(cib, planLimitsOf(configured())),
+    notes,
     state,
     sendSignal,
     executor,

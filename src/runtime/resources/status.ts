@@ -26,6 +26,7 @@ import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { nameIn } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { failedPlanNotes, lacksPlan } from './failed-plans.ts'
+import { coverageNotes } from './fence-coverage.ts'
 import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { withNodesOf } from './node-names.ts'
@@ -158,6 +159,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...failedPlanNotes(controller),
       ...safeguardNotes(controller),
       ...namingNotes(node, state),
+      ...(phase === 'Acting' ? coverageNotes(node, state, replica.cluster, resources) : []),
       ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),

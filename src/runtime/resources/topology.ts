@@ -1,4 +1,10 @@
-import { type Abilities, deviceFor, providedBy, withAbilities } from '../../../gen/cluster/fence-devices.ts'
+import {
+  type Abilities,
+  type DeviceSettings,
+  deviceFor,
+  providedBy,
+  withAbilities,
+} from '../../../gen/cluster/fence-devices.ts'
 import { type Device, mayReach, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
@@ -20,28 +26,41 @@ export async function topologyOf(
   target: NodeEntry,
   abilitiesOf: AbilitiesOf,
 ): Promise<Topology> {
-  const names = setOf(cluster.cib.nodes.items.map(one => one.name.toLowerCase()))
-
-  async function deviceOf(entry: ResourceEntry): Promise<Device> {
-    const { name, type } = entry
-    const parameters = parametersOf(cluster, here, name)
-    const hosts = hostListOf(parameters)
-    const plugs = [parameters.get('pcmk_host_argument') ?? 'port', 'plug'].map(one => parameters.get(one) ?? '')
-    const settings = rec({
-      name,
-      check: parameters.get('pcmk_host_check')?.toLowerCase() ?? null,
-      hosts: hosts ? setOf(hosts.map(one => one.toLowerCase())) : null,
-      plugs: setOf(plugs.map(one => one.toLowerCase())),
-      provides: providedBy(cluster.cib, entry),
-      remapped: remappedIn(parameters),
-      onTimeout: readTimeout(parameters.get('pcmk_on_timeout') ?? ''),
-    })
-    const device = deviceFor(settings, target.name.toLowerCase(), names, null)
-    const abilities = mayReach(device) ? await abilitiesOf(type) : undefined
+  const configured = configuredTopologies(cluster, here)(target)
+  const entries = devicesOf(cluster)
+  const devices = configured.devices.items.map(async (device, at): Promise<Device> => {
+    const abilities = mayReach(device) ? await abilitiesOf(entries[at]?.type ?? '') : undefined
     return abilities ? withAbilities(device, abilities) : device
-  }
+  })
+  return rec({ ...configured, devices: new List(await Promise.all(devices)) })
+}
 
-  const levels = matchingLevels(configurationOf(cluster)?.document.configuration, target)
-  const devices = await Promise.all(cluster.cib.resources.items.filter(one => one.class === 'stonith').map(deviceOf))
-  return rec({ levels, devices: new List(devices) })
+/** The same for any target, without the agents' metadata. The result may throw `Intractable`. */
+export function configuredTopologies(cluster: Cluster, here: number): (target: NodeEntry) => Topology {
+  const names = setOf(cluster.cib.nodes.items.map(one => one.name.toLowerCase()))
+  const settings = devicesOf(cluster).map(entry => settingsOf(cluster, here, entry))
+  return target =>
+    rec({
+      levels: matchingLevels(configurationOf(cluster)?.document.configuration, target),
+      devices: new List(settings.map(one => deviceFor(one, target.name.toLowerCase(), names, null))),
+    })
+}
+
+function devicesOf({ cib }: Cluster): ResourceEntry[] {
+  return cib.resources.items.filter(one => one.class === 'stonith')
+}
+
+function settingsOf(cluster: Cluster, here: number, entry: ResourceEntry): DeviceSettings {
+  const parameters = parametersOf(cluster, here, entry.name)
+  const hosts = hostListOf(parameters)
+  const plugs = [parameters.get('pcmk_host_argument') ?? 'port', 'plug'].map(one => parameters.get(one) ?? '')
+  return rec({
+    name: entry.name,
+    check: parameters.get('pcmk_host_check')?.toLowerCase() ?? null,
+    hosts: hosts ? setOf(hosts.map(one => one.toLowerCase())) : null,
+    plugs: setOf(plugs.map(one => one.toLowerCase())),
+    provides: providedBy(cluster.cib, entry),
+    remapped: remappedIn(parameters),
+    onTimeout: readTimeout(parameters.get('pcmk_on_timeout') ?? ''),
+  })
 }

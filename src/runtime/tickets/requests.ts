@@ -1,3 +1,4 @@
+import { isMask, maskError } from '../../formats/cib/crm/masks.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Handlers } from '../daemon/service.ts'
 import type { Answer, Ticket } from './ticket.ts'
@@ -43,6 +44,9 @@ export function ticketRequests(tickets: ReadonlyMap<string, Ticket>, options: Re
         return one.setBid(value === null ? undefined : { value, failback })
       }),
     'ticket-attributes': ({ ticket }) => on(ticket, one => ({ attributes: Object.fromEntries(one.attributes()) })),
-    'ticket-attribute': ({ ticket, name, value }) => on(ticket, one => one.setAttribute(name, value ?? undefined)),
+    'ticket-attribute': ({ ticket, name, value }) =>
+      isMask(name, value ?? '')
+        ? { error: maskError(name) }
+        : on(ticket, one => one.setAttribute(name, value ?? undefined)),
   }
 }

@@ -33,6 +33,15 @@ export function withNeededSchema(root: Element): Element {
   return { ...root, attributes: { ...root.attributes, 'validate-with': `pacemaker-3.${needed}` } }
 }
 
+/** Names a schema that has every feature of the configuration: a later one of Pacemaker 2, or the last one before 4.0. */
+export function withFittingSchema(root: Element): Element {
+  if (!isSchema4(root)) return withNeededSchema(root)
+  const hasDropped = (at: Element, path: readonly string[]): boolean =>
+    versionCheckFor(root)(at, path) !== undefined || at.children.some(one => hasDropped(one, [at.name, ...path]))
+  if (!hasDropped(within(root, 'configuration') ?? root, [])) return root
+  return { ...root, attributes: { ...root.attributes, 'validate-with': 'pacemaker-3.10' } }
+}
+
 function minorOf({ attributes }: Element): number {
   return Number(/^pacemaker-3\.(\d+)$/.exec(attributes['validate-with'] ?? '')?.[1] ?? Infinity)
 }

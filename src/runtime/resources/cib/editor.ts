@@ -1,6 +1,7 @@
 import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster/messages.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
+import { newMaskErrors } from '../../../formats/cib/crm/masks.ts'
 import { printVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { clusterDelta, expandedSize, sourceDelta } from '../../../spec-loader/externs/cib-delta.ts'
@@ -9,6 +10,7 @@ import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
 import { treeOf } from '../configuration.ts'
 import { type ResourceContext, seconds } from '../context.ts'
+import { unfencingWarnings } from '../fence-coverage.ts'
 import { machineState } from '../machines.ts'
 import { agentMetadata } from '../metadata.ts'
 import { withNodesOf } from '../node-names.ts'
@@ -19,6 +21,7 @@ import { deletionWarnings } from '../safeguards.ts'
 import { lostBanWarnings } from './changes.ts'
 import { epochOf, exported, storable } from './export.ts'
 import { reloadsBetween } from './reloads.ts'
+import { repeatedValueWarnings } from './unique-values.ts'
 
 export type Refused = { readonly error: string; readonly stale?: true }
 export type EditResult =
@@ -47,6 +50,10 @@ export interface EditRequest {
   readonly whole?: boolean
   /** Refuses a change that introduces an agent which this node lacks. By default that is only a warning. */
   readonly checkAgents?: boolean | undefined
+  /** The cluster has run this version before, so what a stored CIB may have is only a warning. */
+  readonly restores?: boolean
+  /** A plan that takes too long is only a warning. */
+  readonly acceptsCost?: boolean
 }
 
 /** Changes the cluster's CIB by compare-and-swap. `spec/cluster/replication.mu` decides whether a swap succeeds. */
@@ -66,6 +73,8 @@ interface EditorOptions {
   readonly checkCost?: CostCheck | undefined
   /** The ring nodes that a new CIB must have, according to the nodelist and the current membership. */
   readonly members: (partial: boolean) => readonly Member[]
+  /** Called with each new CIB, before it is sent. */
+  readonly beforeChange?: ((next: Cluster) => void) | undefined
   /** Multicasts an `Edit` of `spec/cluster/edits.mu`. It is refused as stale if its base is no longer the current revision. */
   readonly revise: (edit: Rec) => Promise<{ readonly done: true } | Refused>
   /** Takes the place of `revise` on a ring that has no CIB of its own. */
@@ -79,7 +88,7 @@ const maxSummaryLength = 200
 const bytesPerEntry = 100
 
 export function createEditor(
-  { node, state, members, patience, checkCost, revise, supply }: EditorOptions,
+  { node, state, members, patience, checkCost, beforeChange, revise, supply }: EditorOptions,
   { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
@@ -88,16 +97,19 @@ export function createEditor(
   let count = 0
   const metadataOf = agentMetadata(executor)
 
-  function propose(before: Configuration, { change, whole = false, checkAgents }: EditRequest) {
+  function propose(before: Configuration, { change, whole = false, checkAgents, restores = false }: EditRequest) {
     const root = exported(before)
     const result = change(root)
     if ('error' in result) return result
     if (result === root) return { ...unchanged, result }
+    const masks = restores ? [] : newMaskErrors(root, result)
+    if (masks.length > 0) return { error: masks.join('\n') }
     const isListed = listedSatellites(node, state())
     const made = replacementOf(printVerbatim(storable(result)), cluster(), members(!whole), system.installedTools?.(), {
       tree: result,
       previous: root,
       lenient: !whole,
+      stored: restores,
       satellites: namedSatellites(node, state()),
       isListed: id => isListed(id) || before.cluster.hosts.has(id),
     })
@@ -133,10 +145,19 @@ export function createEditor(
     const pause = pacer()
     const made = propose(before, request)
     await pause()
-    if (!('cluster' in made) || !checkCost) return made
-    const cost = await checkCost(made.cluster.cib, before.cluster.cib)
+    if (!('cluster' in made)) return made
+    const cost = (await checkCost?.(made.cluster.cib, before.cluster.cib)) ?? { warnings: [] }
     await pause()
-    return 'error' in cost ? cost : { ...made, warnings: [...made.warnings, ...cost.warnings] }
+    if ('error' in cost && !request.restores && !request.acceptsCost) return cost
+    const old = new Set(before.cluster.cib.resources.items.map(one => one.name))
+    const isChanged = (name: string): boolean => !old.has(name) || made.changed.has(name)
+    const warnings = [
+      ...made.warnings,
+      ...('error' in cost ? [cost.error] : cost.warnings),
+      ...unfencingWarnings(cluster(), made.cluster, isChanged),
+      ...(await repeatedValueWarnings(made.cluster, isChanged, metadataOf)),
+    ]
+    return { ...made, warnings }
   }
 
   /** One compare-and-swap. Returns undefined if another writer came first. */
@@ -155,6 +176,7 @@ export function createEditor(
     // The lineage lists the current revision first, and then its ancestors.
     const base = before.lineage.at(0)
     const supplies = request.whole && 'cluster' in proposal && machineState(node, state(), 'Replicator')?.wantsCib
+    if ('cluster' in proposal) beforeChange?.(proposal.cluster)
     const result = supplies
       ? await supply(proposal.cluster)
       : await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark, bytes }))

@@ -1,4 +1,5 @@
 import { diffOf } from '../../../formats/cib/patchset.ts'
+import { withFittingSchema } from '../../../formats/cib/schema/versions.ts'
 import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { findNode } from '../../../policy/edits/tree.ts'
@@ -37,7 +38,9 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     },
     'cib-replace': ({ cib, epoch, dryRun, checkAgents, summary = 'replace' }) => {
       const root = parsed(cib)
-      return 'error' in root ? root : submit(dryRun, { summary, epoch, checkAgents, whole: true, change: () => root })
+      // `--force` switches the check of agents off. Other clients leave that field out.
+      const request = { summary, epoch, checkAgents, whole: true, acceptsCost: checkAgents === false }
+      return 'error' in root ? root : submit(dryRun, { ...request, change: () => root })
     },
     'cib-patch': async ({ patch: text, epoch: given, force, dryRun, checkAgents, summary }) => {
       const patch = parsed(text)
@@ -64,7 +67,8 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     'cib-rollback': async ({ to, epoch, dryRun, checkAgents, summary = `rollback to epoch ${to}` }) => {
       const old = exportedAt(configuration(), to)
       if ('error' in old) return old
-      const result = await submit(dryRun, { summary, epoch, checkAgents, change: root => rolledBack(root, old) })
+      const change = (root: Element): Element => withFittingSchema(rolledBack(root, old))
+      const result = await submit(dryRun, { summary, epoch, checkAgents, restores: true, change })
       if ('error' in result || diffOf(old, rolledBack(editor.current(), old)).children.length === 0) return result
       const warning =
         "node attributes (standby too), agents' replication properties and DRBD's bans are not rolled back"

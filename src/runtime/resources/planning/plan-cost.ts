@@ -34,26 +34,40 @@ export async function checkPlanCost(
   // The change may be a step towards undoing the cause.
   if (typeof ms !== 'number') return { warnings: [`a trial plan for this CIB has failed: ${printable(ms.message)}`] }
   if (ms <= limits.warned) return { warnings: [] }
-  const { cause, remedy } = causeOf(cib, Math.min(ms, limits.refused) * stepsPerMillisecond)
-  const effect =
-    ms <= limits.refused
-      ? `may take up to ${Math.ceil(ms / 1000)} s, which delays each failover and each stop for a lost ticket`
-      : `could take more than ${limits.refused / 1000} s, after which a node counts as hung`
-  const text = `with ${printable(cause)}, a plan ${effect}. ${remedy}`
+  const text = costText(cib, ms, limits)
   const isAccepted =
     ms <= limits.refused ||
     (before && isNoLarger(cib, before) && (await expectedMs(before, limits, planner).catch(() => 0)) > limits.refused)
   return isAccepted ? { warnings: [text] } : { error: text }
 }
 
+/** Warns of a stored CIB from its constraints alone, because a trial would delay the node's first plan. */
+export function storedCostWarnings(cib: Cib, limits: PlanLimits): string[] {
+  const ms = (pairSteps(cib) + chainSteps(cib)) / stepsPerMillisecond
+  return ms > limits.warned ? [costText(coldStart(cib), ms, limits)] : []
+}
+
+function costText(cib: Cib, ms: number, limits: PlanLimits): string {
+  const { cause, remedy } = causeOf(cib, Math.min(ms, limits.refused) * stepsPerMillisecond)
+  const effect =
+    ms <= limits.refused
+      ? `may take up to ${Math.ceil(ms / 1000)} s, which delays each failover and each stop for a lost ticket`
+      : `could take more than ${limits.refused / 1000} s, after which a node counts as hung`
+  return `with ${printable(cause)}, a plan ${effect}. ${remedy}`
+}
+
 /** The chains are also counted, because a ban can hide them from both trials until an attribute changes. */
 async function expectedMs(cib: Cib, { inline, refused }: PlanLimits, planner: Planner): Promise<number> {
-  const [pairs, chains] = [stepsPerPair * cib.constraints.items.flatMap(relationName).length, chainSteps(cib)]
+  const [pairs, chains] = [pairSteps(cib), chainSteps(cib)]
   const argument = rec({ cib, limit: refused * stepsPerMillisecond - pairs })
   if (chains > argument.limit) return Number.POSITIVE_INFINITY
   const call = { name: 'trialSteps', argument, compute: () => trialSteps(argument) }
   const steps = planner.within(inline, call)?.result ?? (await planner.inThread(call))
   return (pairs + Math.max(chains, steps)) / stepsPerMillisecond
+}
+
+function pairSteps(cib: Cib): number {
+  return stepsPerPair * cib.constraints.items.flatMap(relationName).length
 }
 
 function chainSteps(cib: Cib): number {

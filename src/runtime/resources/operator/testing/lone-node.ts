@@ -15,6 +15,7 @@ import type { ActionResult, Operation } from '../../agents/operation.ts'
 import { findIn } from '../../agents/paths.ts'
 import { clusterOf } from '../../cluster.ts'
 import { stableRingMs } from '../../patience.ts'
+import type { RequestsOptions } from '../../requests.ts'
 import { createResources, type Resources } from '../../resources.ts'
 
 /** A one-node cluster (alpha) with its control socket. Its ring delivers at once, and its fake agents only track active names. */
@@ -41,7 +42,7 @@ const machines = [
 ]
 const members = [{ id: 1, name: 'alpha' }]
 
-export async function loneNode(cib: string): Promise<LoneNode> {
+export async function loneNode(cib: string, options: Pick<RequestsOptions, 'checkCost'> = {}): Promise<LoneNode> {
   const whole = await controllerStack(false)
   const stack = { name: 'Lone', machines: whole.machines.filter(one => machines.includes(one.name)) }
   const initial = clusterOf(cib, 'cib.xml', members).cluster as never
@@ -64,16 +65,17 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     }
   }
 
-  async function run({ task, resource }: Operation): Promise<ActionResult> {
+  async function run({ task, action = task, resource }: Operation): Promise<ActionResult> {
     if (task === 'meta-data') return results.get(`${task} ${resource}`) ?? { status: 0, code: 0 }
     if (task === 'monitor') return { status: 0, code: active.has(resource) ? 0 : 7 }
-    calls.push(`${task} ${resource}`)
+    calls.push(`${action} ${resource}`)
     const result = (await results.get(`${task} ${resource}`)) ?? { status: 0, code: 0 }
     if (result.code === 0) active[task === 'stop' ? 'delete' : 'add'](resource)
     return result
   }
 
   const resources: Resources = createResources({
+    ...options,
     node,
     state: () => state,
     members: () => members,
