@@ -26,9 +26,18 @@ export function nodeAt(state: string): Ask {
       if (user) await checkAccess(state, user)
       return (await ask(controlPath(state), request, timeoutMs, () => isAlive(state))) as Answer
     } catch (error) {
-      throw error instanceof Refusal ? error : new Unreachable(`${state}: ${(error as Error).message}`)
+      throw error instanceof Refusal ? explained(error) : new Unreachable(`${state}: ${(error as Error).message}`)
     }
   }
+}
+
+/** A command sends only requests and fields of its own release, so a daemon that lacks one is older. */
+function explained(refusal: Refusal): Refusal {
+  return /^"do" must be one of |^[\w-]+ takes no "/.test(refusal.message)
+    ? new Refusal(
+        'the running daemon has an earlier release, which lacks this function. Restart it to finish its upgrade',
+      )
+    : refusal
 }
 
 function isAlive(state: string): Promise<boolean> {
