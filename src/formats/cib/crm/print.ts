@@ -36,7 +36,7 @@ function expresses(lines: readonly string[], one: Element, targets: Targets): bo
   if (childrenOf(one, 'recipient').filter(to => to.attributes.value?.includes(mask)).length > 1) return false
   if (lines.some(line => /\p{Cc}/u.test(line))) return false
   try {
-    const [read] = exactStatementsOf(continued(lines)).flatMap(readStatement)
+    const [read] = exactStatementsOf(continued(lines)).flatMap(statement => readStatement(statement))
     return read !== undefined && meaningOf(read.element, targets) === meaningOf(one, targets)
   } catch (error) {
     if (error instanceof ParseError) return false

@@ -43,6 +43,22 @@ test('a text is printed as it was read, also with a byte order mark, CRLF and co
   expect(again(`\ufeff# it's ours\n\n${text}`.replaceAll('\n', ' \r\n'))).toBe(text)
 })
 
+test.each([
+  ['group g \\\n a \\\n\nlocation l g 5: n', 'group g a\nlocation l g 5: n'],
+  ['primitive b Dummy x="1 \\\n   # 2\\\n 3" y=\'a \\\n b\'', 'primitive b Dummy x="1 # 23" y="a b"'],
+  ['primitive b drbd', 'primitive b ocf:linbit:drbd'],
+  [
+    'primitive b Dummy op monitor op monitor role=Promoted op start',
+    'primitive b Dummy op monitor interval=60s op monitor interval=61s role=Promoted op start interval=0s',
+  ],
+])('%j means %j', (given, meant) => {
+  expect(again(`primitive a Dummy\n${given}\n`)).toBe(again(`primitive a Dummy\n${meant}\n`))
+})
+
+test('a monitor that does not recur is printed with its interval', () => {
+  expect(again('primitive a Dummy op monitor interval=0 timeout=5s')).toContain('op monitor interval=0s timeout=5s')
+})
+
 test('every element of the schema survives', () => {
   const objects = objectsOf(readVerbatim(everyElement, '').root as Element)
   const meanings = (all: typeof objects): string[] => all.map(one => meaningOf(one.element, targetsIn(objects)))
@@ -59,6 +75,8 @@ test.each([
   ['primitive b Dummy params x=1 x=2', '2:30: x is given twice'],
   ['primitive b Dummy \\\n #x=1', '3:2: a comment cannot follow'],
   ['primitive b Dummy \\', '2:1: the text ends after a backslash'],
+  ['primitive b Dummy x="1 \\\n\n2"', '2:21: this quotation mark is not closed'],
+  ['primitive b Dummy x="1 \\\n 2', '2:21: this quotation mark is not closed'],
   ['group g a web', '2:1: web is not defined'],
   ['group g a\nclone c a', '3:1: a is already in g'],
   ['clone c d\nclone d c', '2:1: d cannot be in c'],

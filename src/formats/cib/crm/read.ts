@@ -1,7 +1,7 @@
 import { nearest } from '../../nearest.ts'
 import { mayHold } from '../defects.ts'
 import { readAlert, readCrm, sectionFor } from '../text/crm.ts'
-import { Draft } from '../text/draft.ts'
+import { type Conventions, Draft } from '../text/draft.ts'
 import { descendants, element } from '../text/elements.ts'
 import type { Position } from '../text/lines.ts'
 import { ParseError, Words, wordsOf } from '../text/words.ts'
@@ -12,11 +12,11 @@ import { type ExactStatement, exactStatementsOf } from './statements.ts'
 const definitions =
   /^(?:node|primitive|rsc_template|group|clone|ms|master|location|coll?ocation|order|rsc_ticket|property|(?:rsc|op)_defaults|fencing_topology|tag)$/
 
-/** Reads a whole configuration in the syntax of crmsh. It assumes nothing, and throws a `ParseError` at the first mistake. */
-export function readObjects(text: string): CibObject[] {
+/** Reads a whole configuration in the syntax of crmsh. It throws a `ParseError` at the first mistake. `agents` complete short names. */
+export function readObjects(text: string, agents?: readonly string[]): CibObject[] {
   const found = new Map<string, CibObject>()
   const joined = new Set<Element>()
-  for (const one of exactStatementsOf(text).flatMap(readStatement)) {
+  for (const one of exactStatementsOf(text).flatMap(statement => readStatement(statement, agents))) {
     const earlier = found.get(keyOf(one))
     if (!earlier) found.set(keyOf(one), one)
     else if (earlier.section === one.section && [earlier, one].every(mayContinue)) {
@@ -34,16 +34,16 @@ function mayContinue({ section, element: { attributes, children } }: CibObject):
   return section === topology || (optionSections.includes(section) && children[0]?.name !== 'rule' && !attributes.score)
 }
 
-export function readStatement(statement: ExactStatement): CibObject[] {
+export function readStatement(statement: ExactStatement, agents?: readonly string[]): CibObject[] {
   const at = { line: statement.line, column: statement.column }
   if (statement.text.startsWith('<')) throw new ParseError(at, 'this is XML, which muster cib replace takes')
   if (/^xml\s/.test(statement.text)) return readXmlStatement(statement.text.slice('xml'.length).trim(), at)
-  return readDefinition(new Words(wordsOf(statement), at))
+  return readDefinition(new Words(wordsOf(statement), at), { recurring: true, agents })
 }
 
 /** The object that these words define. A statement without content defines none. */
-export function readDefinition(words: Words): CibObject[] {
-  const found = words.take('alert') ? [{ section: 'alerts', element: readAlert(words) }] : definedBy(words)
+export function readDefinition(words: Words, conventions?: Conventions): CibObject[] {
+  const found = words.take('alert') ? [{ section: 'alerts', element: readAlert(words) }] : definedBy(words, conventions)
   for (const { section, element: one } of found) {
     for (const inner of descendants(one)) refuseRepeats(inner)
     if (section === 'crm_config' && Object.keys(one.attributes).length === 0 && !within(one, 'rule'))
@@ -52,11 +52,11 @@ export function readDefinition(words: Words): CibObject[] {
   return found
 }
 
-function definedBy(words: Words): CibObject[] {
+function definedBy(words: Words, conventions?: Conventions): CibObject[] {
   if (words.sees(/^(?:params|meta|op|rule|attributes|utilization)$|=/))
     words.fail('a new statement, or a backslash at the end of the previous line')
   if (!words.sees(definitions)) words.fail('a definition such as primitive, group, clone, location or property')
-  const draft = new Draft()
+  const draft = new Draft(conventions)
   readCrm(words, draft)
   const sections = [
     element('nodes', words.start, {}, [...draft.nodes.values()]),

@@ -93,9 +93,19 @@ function operations(resource: Element): string[] {
   return childrenOf(resource, 'operations').flatMap(all => [
     ...identity(all).map(one => `operations ${one}`),
     ...all.children.map(op =>
-      line('op', quoted(op.attributes.name), pairs(op, operationOptions), sets(op, 'op_params', 'op_meta')),
+      line(
+        'op',
+        quoted(op.attributes.name),
+        pairs(withInterval(op), operationOptions),
+        sets(op, 'op_params', 'op_meta'),
+      ),
     ),
   ])
+}
+
+/** A text must state that a monitor does not recur. */
+function withInterval(op: Element): Element {
+  return op.attributes.name === 'monitor' ? { ...op, attributes: { interval: '0s', ...op.attributes } } : op
 }
 
 function rule(one: Element): string {

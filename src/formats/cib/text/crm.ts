@@ -3,7 +3,7 @@ import { crmConstraints, crmRule } from './crm-constraints.ts'
 import type { Draft } from './draft.ts'
 import { append, type DraftElement, descendants, element, nvpair, operation, readAgent, section } from './elements.ts'
 import type { Position } from './lines.ts'
-import { entry, identifier, ParseError, scoreOf, type Words } from './words.ts'
+import { entry, identifier, type Pair, ParseError, scoreOf, type Words } from './words.ts'
 
 type Read = (words: Words, draft: Draft) => void
 
@@ -70,7 +70,7 @@ function node(words: Words, draft: Draft): void {
 function primitive(kind: string, words: Words, draft: Draft): void {
   const id = words.need('a name')
   const template = words.take(/^@/)?.slice(1)
-  const agent = template === undefined ? readAgent(words) : { template }
+  const agent = template === undefined ? readAgent(words, draft.conventions.agents) : { template }
   const one = draft.define(kind, id, words.start, { ...agent, ...words.attributes(/^description=/) })
   // The word `params` may be left out.
   draft.set(one, 'instance_attributes', words.pairs())
@@ -78,9 +78,17 @@ function primitive(kind: string, words: Words, draft: Draft): void {
     const at = words.position
     const operations = section(one, 'operations', at)
     if (words.take(/./) === 'operations') Object.assign(operations.attributes, words.attributes())
-    else
-      sets(words, append(operations, operation(words.need('an operation'), at, words.pairs())), /^op_(?:params|meta)$/)
+    else {
+      const [name, pairs] = [words.need('an operation'), words.pairs()]
+      const interval = name === 'monitor' && draft.conventions.recurring ? usualInterval(pairs) : undefined
+      sets(words, append(operations, operation(name, at, pairs, interval)), /^op_(?:params|meta)$/)
+    }
   }
+}
+
+/** Two monitors of one resource need different intervals. */
+function usualInterval(pairs: readonly Pair[]): string {
+  return pairs.some(({ name, value }) => name === 'role' && /^(?:promoted|master)$/i.test(value)) ? '61s' : '60s'
 }
 
 function collective(kind: string, words: Words, draft: Draft): DraftElement {

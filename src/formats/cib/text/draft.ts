@@ -18,6 +18,14 @@ export const top: Position = { line: 1, column: 1 }
 /** The limit on the elements that the statements of one text may visit in total. */
 const maxWork = 20_000_000
 
+/** How a reader completes what a text leaves out. */
+export interface Conventions {
+  /** A monitor without an interval gets one, as in pcs. Otherwise it only describes the probe. */
+  readonly recurring?: boolean
+  /** The full names of the installed agents, which complete short ones. */
+  readonly agents?: readonly string[] | undefined
+}
+
 /** A configuration under construction. Statements come in any order, and may name resources that are defined later or never. */
 export class Draft {
   /** All sections except nodes, resources and constraints. */
@@ -40,7 +48,12 @@ export class Draft {
   readonly misspelt = new Map<DraftElement, string>()
   /** The options of quorum and of its device. */
   readonly quorum = new Map<string, string>()
+  readonly conventions: Conventions
   #work = 0
+
+  constructor(conventions: Conventions = {}) {
+    this.conventions = conventions
+  }
 
   assume(at: Position, what: string, assumed: Assumed = 'other', resource?: string): void {
     if (!this.assumptions.has(what)) this.assumptions.set(what, { at, assumed, names: [] })

@@ -67,20 +67,27 @@ export function operation(name: string, at: Position, pairs: readonly Pair[], in
   return element('op', at, { name, interval, ...Object.fromEntries(own) }, children)
 }
 
-/** Agents that only Pacemaker has; other short names are those of resource-agents. */
+/** Agents that only Pacemaker has; other short names, apart from `drbd`, are those of resource-agents. */
 const ofPacemaker = /^(?:ping|controld|remote|attribute|ifspeed|Health\w+)$/
 
 /** `ocf:heartbeat:IPaddr2`, `ocf::heartbeat:IPaddr2`, `systemd:nginx` or `IPaddr2`. */
 export function agentOf(text: string): Attributes {
   const [first = '', ...rest] = text.split(/:+/)
   if (rest.length === 0)
-    return { class: 'ocf', provider: ofPacemaker.test(first) ? 'pacemaker' : 'heartbeat', type: first }
+    return {
+      class: 'ocf',
+      provider: ofPacemaker.test(first) ? 'pacemaker' : first === 'drbd' ? 'linbit' : 'heartbeat',
+      type: first,
+    }
   if (first !== 'ocf') return { class: first, type: rest.join(':') }
   return { class: first, provider: rest.length > 1 ? rest[0] : 'heartbeat', type: rest.at(-1) }
 }
 
-export function readAgent(words: Words): Attributes {
-  return agentOf(words.need('an agent', /^[\w/][^=\s]*$/))
+/** A short name means an `installed` OCF agent if only one provider has it. */
+export function readAgent(words: Words, installed: readonly string[] = []): Attributes {
+  const given = words.need('an agent', /^[\w/][^=\s]*$/)
+  const [only, another] = installed.filter(one => one.startsWith('ocf:') && one.split(':')[2] === given)
+  return agentOf(only !== undefined && another === undefined ? only : given)
 }
 
 const nameless = /^(?:operations|docker|podman|rkt|network|storage|select\w*|#\w+)$/
