@@ -198,3 +198,47 @@ test('a level goes with any of its devices', async () => {
   expect(await done('fence list')).not.toContain('fencing_topology')
   expect((await typed('fence delete a')).stderr).toContain('leaves no fence device')
 })
+
+const described = (version: string, parameters: string, action = 'reload'): void =>
+  void node.results.set(
+    'meta-data ocf:muster:Trial',
+    Promise.resolve({
+      status: 0,
+      code: 0,
+      output: `<resource-agent><version>${version}</version><parameters>${parameters}</parameters><actions><action name="${action}"/></actions></resource-agent>`,
+    }),
+  )
+
+test.each([
+  ['1.0', 'port', ['reload web']],
+  ['1.0', 'trace_ra', ['reload web']],
+  ['1.0', 'password', ['stop web', 'start web']],
+  ['1.1', 'port', ['stop web', 'start web']],
+])('with the action reload of OCF %s, a change of %s causes %j', async (version, name, calls) => {
+  described(version, '<parameter name="port"/><parameter name="password" unique="1"/>')
+  expect(await done(`resource set web ${name}=1 --dry-run`)).toMatch(calls.length > 1 ? /Restart +web/ : /Reload +web/)
+  await done(`resource set web ${name}=1 --wait`)
+  expect(node.calls).toEqual(calls)
+})
+
+test.each([
+  ['unique="1"', '', 'port=80', 'web, www have the same port,'],
+  ['unique="1"', '', 'port=81', ''],
+  ['unique-group="a"', 'unique-group="a"', 'port=80 password=hunter2', 'web, www have the same port and password,'],
+  ['unique-group="a"', 'unique-group="a"', 'port=80 password=other', ''],
+])('a port with %s and a password with "%s" warn of %s: "%s"', async (port, password, values, warning) => {
+  described('1.1', `<parameter name="port" ${port}/><parameter name="password" ${password}/>`)
+  const { status, stderr } = await typed(`resource create www ocf:muster:Trial ${values}`)
+  expect([status, /(?<=warning: ).*?same.*?,/.exec(stderr)?.[0] ?? '']).toEqual([0, warning])
+  expect(stderr).not.toContain('hunter2')
+})
+
+test.each(['systemd:tunnel@', 'systemd:tunnel@.socket', 'service:tunnel@'])('the template %s is refused', agent =>
+  refused(`resource create vpn ${agent} --disabled`, 'is a template, which needs an instance'),
+)
+
+test('a text gets the installed agent for a short name, and an interval for its monitor', async () => {
+  const file = saved(`${await done('cib show')}primitive db Trial port=1 op monitor timeout=20s\n`)
+  expect(await done(`cib apply ${file}`)).toMatch(/db ocf:muster:Trial.*op monitor interval=60s timeout=20s/s)
+  expect(await done(`cib apply ${file}`)).toContain('No change')
+})

@@ -20,6 +20,7 @@ import type { Edit } from '../../../policy/edits/tree.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import type { Ask } from '../../shared/live.ts'
 import { codes, Misuse, revisedText } from '../change.ts'
+import { Agents } from './agents.ts'
 import { mistakeLines, type ReviseOptions, revise, revisedBetween, storedCib } from './revise.ts'
 
 export interface TextOptions extends ReviseOptions {
@@ -40,7 +41,7 @@ export async function show(node: Ask, options: TextOptions): Promise<number> {
 
 /** As diff(1), it exits with 1 if there is a difference. */
 export async function diff(node: Ask, options: TextOptions, file: string): Promise<number> {
-  const edit = applying(file, 'file')
+  const edit = await applying(node, file, 'file')
   const before = await storedCib(node)
   const after = edit(before)
   const invalid = mistakeLines(schemaErrors(after, before), nameOf(file))
@@ -53,8 +54,12 @@ export async function diff(node: Ask, options: TextOptions, file: string): Promi
   return Number(revised.changed)
 }
 
-export function apply(node: Ask, options: TextOptions, file: string): Promise<number> {
-  const revision = { summary: `apply ${path.basename(nameOf(file))}`, edit: applying(file, 'file'), file: nameOf(file) }
+export async function apply(node: Ask, options: TextOptions, file: string): Promise<number> {
+  const revision = {
+    summary: `apply ${path.basename(nameOf(file))}`,
+    edit: await applying(node, file, 'file'),
+    file: nameOf(file),
+  }
   return revise(node, { ...revision, confirm: confirming(options) }, options)
 }
 
@@ -86,7 +91,7 @@ async function editUntilAccepted(node: Ask, opened: Element, file: string, optio
   try {
     return await revise(
       node,
-      { summary: 'edit', edit: applying(file, 'edit'), file, confirm: confirming(options) },
+      { summary: 'edit', edit: await applying(node, file, 'edit'), file, confirm: confirming(options) },
       options,
     )
   } catch (error) {
@@ -96,8 +101,9 @@ async function editUntilAccepted(node: Ask, opened: Element, file: string, optio
   }
 }
 
-function applying(file: string, origin: Origin): Edit {
-  const objects = positioned(file, () => readObjects(textIn(file)))
+async function applying(node: Ask, file: string, origin: Origin): Promise<Edit> {
+  const agents = await new Agents(node).names().catch(() => undefined)
+  const objects = positioned(file, () => readObjects(textIn(file), agents))
   // A failed command in a pipe leaves an empty text.
   if (objects.length === 0) throw new Misuse(`${nameOf(file)} defines nothing`)
   let isFirst = true
