@@ -52,6 +52,15 @@ test.each([
   expect(findings.flatMap(one => (one.property === 'hasStorage' ? one.meaning : [])).join()).toMatch(expected)
 })
 
+test.each([
+  ['order wrong Mandatory: fs vg', 'replace wrong, which starts fs first, with order start vg then start fs'],
+  ['order a Mandatory: fs web\norder b Mandatory: web vg', 'replace b, which starts fs first'],
+])('the remedy for storage adds no cycle to %j', async (orders, remedy) => {
+  expect(await report(`${pair}${power}${web}${volume}colocation c inf: fs vg\n${orders}`)).toContain(
+    `Remedy: ${remedy}`,
+  )
+})
+
 const gate = 'primitive gate stonith:fence_heuristics_ping\n'
 test.each([
   [gate, /violated.*only reported as fenced.*gate cannot fence/],

@@ -96,6 +96,8 @@ interface Ties {
   readonly byRole: boolean
   readonly isColocated: boolean
   readonly isOrdered: boolean
+  /** The orders that start the user first, directly or by a chain. */
+  readonly opposed: readonly string[]
 }
 
 function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
@@ -111,12 +113,21 @@ function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
   const together = undirected(binding.map(one => subject.ends(one)))
   const among = subject.input.cib.constraints.items.flatMap(one => (one.kind === 'OrderedAmong' ? one._1.order : []))
   const orders = [...subject.orders, ...among].filter(one => one.strength !== 'Serialize')
-  const earlier = edgesOf(
-    orders.map(one => {
-      const [first, next] = subject.ends(one)
-      return one.nextTask === 'stop' || one.nextTask === 'demote' ? ([first, next] as const) : ([next, first] as const)
-    }),
-  )
+  const edgeOf = (one: (typeof orders)[number]): readonly [later: string, earlier: string] => {
+    const [first, next] = subject.ends(one)
+    return one.nextTask === 'stop' || one.nextTask === 'demote' ? [first, next] : [next, first]
+  }
+  const earlier = edgesOf(orders.map(edgeOf))
+  /** The orders by which `next` waits for `first`, or for a resource that starts after it. */
+  const between = (first: string, next: string): string[] => {
+    const before = reachable(earlier, next)
+    const isAfterFirst = (name: string): boolean => name === first || reachable(earlier, name).has(first)
+    const found = (before.has(first) ? orders : []).filter(one => {
+      const [later, sooner] = edgeOf(one)
+      return later === next && sooner !== next && isAfterFirst(sooner)
+    })
+    return [...new Set(found.map(one => one.name))]
+  }
   return (user, provider) => {
     const [own, other] = [subject.top(user), subject.top(provider)]
     const written = subject.resources.get(provider)
@@ -127,6 +138,7 @@ function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
       return {
         provider,
         byRole,
+        opposed: [],
         isColocated:
           groupIs('collocated') ||
           binding.some(one => one.primary.resource === first && one.dependent.resource === next),
@@ -139,12 +151,14 @@ function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
       byRole,
       isColocated: isEverywhere || reachable(together, own).has(other),
       isOrdered: reachable(earlier, own).has(other),
+      opposed: between(own, other),
     }
   }
 }
 
 function untied({ user, parameter, path, providers }: Need, ties: Ties, subject: Subject): CibFinding {
   const { provider, byRole, isColocated, isOrdered } = ties
+  const opposed = isOrdered ? [] : ties.opposed
   const [own, other] = [subject.top(user), subject.top(provider)]
   const lacks = [
     !isColocated && `keeps it on the same node${byRole ? ' as the promoted instance' : ''}`,
@@ -153,7 +167,8 @@ function untied({ user, parameter, path, providers }: Need, ties: Ties, subject:
   const constraints = [
     !isColocated &&
       `colocate ${own} with ${byRole ? 'the promoted ' : ''}${other}${subject.boundTo(own).has(other) ? ' by node, with the score INFINITY' : ''}`,
-    !isOrdered && `order ${byRole ? 'promote' : 'start'} ${other} then start ${own}`,
+    !isOrdered &&
+      `${opposed.length > 0 ? `replace ${opposed.join(' and ')}, which starts ${own} first, with ` : ''}order ${byRole ? 'promote' : 'start'} ${other} then start ${own}`,
   ]
     .filter(Boolean)
     .join(', and ')
@@ -163,7 +178,7 @@ function untied({ user, parameter, path, providers }: Need, ties: Ties, subject:
       ? subject.place(provider) < subject.place(user)
         ? `remove ${isColocated ? 'ordered' : 'collocated'}=false from their group`
         : grouping
-      : subject.isCloned(own) || subject.isCloned(other)
+      : subject.isCloned(own) || subject.isCloned(other) || opposed.length > 0
         ? constraints
         : `${grouping}, or ${constraints}`
   const source = providers.length > 1 ? `${provider} or another such resource` : provider
