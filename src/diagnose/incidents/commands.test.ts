@@ -22,3 +22,13 @@ test("of Pacemaker's lines they name its commands", async () => {
   const line = 'Jan 02 10:00:00 alpha pacemaker-controld[7]: notice: Result of start operation for db on alpha: error'
   expect(await report(line)).toContain('`crm_mon -1rf`')
 })
+
+test('a daemon that an agent has signalled did not stop in order', async () => {
+  const lines = [
+    'Filesystem(homes)[77]: INFO: sending signal TERM to: root  1204  1  0 Feb10 ?  Ss  0:03 /usr/sbin/pacemakerd',
+    "pacemakerd[1204]:  notice: Caught 'Terminated' signal",
+  ]
+  const text = reportDiagnosis(await diagnosed(lines.map(line => `Feb 11 09:14:02 elm ${line}`)), true)
+  expect(text).toMatch(/agent Filesystem\(homes\) on elm sent TERM to pacemakerd.*force_unmount=safe/s)
+  expect(text).not.toMatch(/No fault|orderly/)
+})

@@ -1,6 +1,7 @@
 import { listed } from '../../report/check-text.ts'
 import { nodeList } from '../facts/describe.ts'
 import { type Fact, lastTime, minute, second } from '../facts/fact.ts'
+import { agents } from '../facts/wordings/agents.ts'
 import { distinctBy } from '../grouped.ts'
 import { checkConf, exitStatuses, obstacles, signalCauses } from '../meanings/reasons.ts'
 import type { Claim } from '../state/claims.ts'
@@ -76,6 +77,7 @@ function jointHalts(own: Fact, halts: readonly Period[], state: State): Draft {
 
 /** Explains another daemon that has died or could not start, perhaps because one that it needs could not. */
 export const daemonAccount: Narrator = ({ main, facts }, state, { cause }) => {
+  if (agents.programs.test(main.program)) return killedByAgent(main, state)
   const isDependent = main.name === 'the HA manager' || main.reason === 'Dependency failed'
   const others = facts.filter(({ kind, name }) => isDependent && kind === 'cannot-start' && name !== main.name)
   const needed = others.find(({ value }) => value) ?? others[0]
@@ -83,6 +85,19 @@ export const daemonAccount: Narrator = ({ main, facts }, state, { cause }) => {
   const usually = !cause && usualObstacle(needed)
   const advice = `See ${needed.value ?? `the messages of ${needed.name} in the journal of ${needed.node}`}.`
   return { reasons: [say`${needed}.`, usually && claim(usually, needed)], advice: [claim(advice, needed)] }
+}
+
+function killedByAgent(kill: Fact, state: State): Draft {
+  const { program, value, name, node, at } = kill
+  return {
+    event: claim(`the agent ${program} on ${node} sent ${value} to ${name}`, kill),
+    cause: undefined,
+    reasons: [claim('To unmount a file system, the agent ends all processes that use it, and that daemon did.', kill)],
+    advice: [
+      'Set force_unmount=safe for that resource, and keep the files and the working directory of the cluster off that mount.',
+    ],
+    covers: state.near('shutdown', at, minute, node),
+  }
 }
 
 function usualObstacle({ kind, name = '', value, reason }: Fact): string | undefined {

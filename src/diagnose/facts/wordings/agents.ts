@@ -6,6 +6,11 @@ export const agents: Wordings = {
   lines: [
     // DRBD's agent frames the output of a command, which has the cause.
     [undefined, /ERROR: \S+ (?:Called drbd|Exit code|Command output|Command stderr:$)/],
+    // Filesystem signals every process that uses the mount, with a line of ps.
+    [
+      'daemon-died',
+      /sending signal (?<value>[A-Z]+) to: .{0,200}?\d:\d\d (?:\S*\/)?(?<name>pacemakerd|pacemaker-\w+|corosync|crmd|lrmd)(?: |$)/,
+    ],
     ['agent-error', /^(?:[\d/_:]+ |<\d> |\w{3} +\d+ [\d:]{8} +)?(?:ERROR|CRIT(?:ICAL)?): (?<reason>.+)/],
     ['agent-warning', /^(?:[\d/_:]+ |<\d> |\w{3} +\d+ [\d:]{8} +)?WARN(?:ING)?: (?<reason>.+)/],
   ],
