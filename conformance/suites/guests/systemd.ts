@@ -76,6 +76,31 @@ async function severities(lab: Guests): Promise<void> {
   await lab.prints(2, `${journalOf()} >/tmp/g2.log; muster conform /tmp/g2.log`, /g1 was fenced by g2/)
 }
 
+/** The packages of libc and systemd make it execute itself again, which cuts the connection of every running `systemctl`. */
+async function reexec(lab: Guests): Promise<undefined> {
+  const slowly = 'ExecStartPost=sleep 15\nExecStop=sleep 15'
+  await lab.write('/etc/systemd/system/slow.service', `[Service]\nExecStart=sleep infinity\n${slowly}\n`)
+  await lab.write('/etc/systemd/system/tunnel@.service', '[Service]\nExecStart=sleep infinity\n')
+  const resources = [primitive('slow', 'systemd:slow', {}, ['interval="1s"']), primitive('vpn', 'systemd:tunnel@')]
+  await configure(lab, cib(resources, [], { 'stonith-enabled': 'false', 'enable-startup-probes': 'false' }))
+  const during = async (state: string): Promise<void> => {
+    await lab.prints(1, 'systemctl show --value -p ActiveState slow', new RegExp(`^${state}`))
+    await lab.on(1, 'for i in 1 2 3; do systemctl daemon-reexec; sleep 1; done')
+  }
+  await lab.on(1, 'systemctl start muster')
+  await during('activating')
+  await lab.prints(1, journalOf(), /start of slow done/)
+  await during('active')
+  await lab.on(1, 'muster resource disable slow')
+  await during('deactivating')
+  await lab.prints(1, journalOf(), /stop of slow done/)
+  const log = await lab.on(1, journalOf())
+  lab.expect(`no action of the unit has failed: ${log}`, !/of slow failed|slow has failed/.test(log))
+  lab.expect('the unit was started once', log.match(/start of slow done/g)?.length === 1)
+  lab.expect('the template fails to start, and is stopped', /start of vpn failed with 5.*stop of vpn done/s.test(log))
+  await lab.prints(1, 'muster conform /var/lib/muster', /accepted/)
+}
+
 /** Without the right to real-time priority the node warns, and with `sched_rr: no` it takes `priority`. */
 async function refused(lab: Guests): Promise<undefined> {
   const scheduling = 'ps -o cls=,ni= -p $(systemctl show --value -p MainPID muster)'
@@ -136,6 +161,7 @@ async function hungController(lab: Guests): Promise<undefined> {
 
 export const systemdScenarios: readonly Scenario[] = [
   { name: 'unit', guests: 2, run: unit },
+  { name: 'daemon_reexec', guests: 1, run: reexec },
   { name: 'priority_refused', guests: 1, run: refused },
   { name: 'softdog', guests: 3, run: watchdog },
   { name: 'hung_controller', guests: 3, run: hungController },
