@@ -48,6 +48,8 @@ type Export = Current | OtherIds | OldName | Fewer | InMaintenance
 signal LoadExport(export: Export)
 /// A reload of a newer file, which gives id 3 to `z` or lacks it.
 signal ReloadFile(reuses: bool)
+/// A reload of a file that calls node 3 as the CIB of release 0.4.2 does.
+signal ListStoredName
 signal StopNode
 
 /// The ground truth: a machine has booted as the emitting node, has started or stopped the resource, or was switched off as `node`.
@@ -193,6 +195,10 @@ machine Installation {
     listed := if reuses then listed + { 3: "z" } else listed - { 3 }
     version := version + 1
     emit Relisted(listing: Listing(dynamic: config.dynamic, version: version, ids: keys(listed)), succeeded: true)
+    describe()
+  }
+  on ListStoredName {
+    listed[3] := "y"
     describe()
   }
   on StopNode { emit SubmitRequest(id: 2, order: RequestShutdown) }
@@ -460,54 +466,4 @@ model RebuiltCluster {
   within fewRings: forall n in nodes: n.highest <= 8
   sometimes rebuilt: Machines.running == { "a" } and 1.replica.cluster.source == "first"
   expect holds, distinct 336
-}
-
-/// Constraints and fence devices know node 3 as `y`, as in the CIB of release 0.4.2, whereas the nodelist calls it `c`.
-monitor StoredNames {
-  state {
-    fenced: bool = false
-  }
-  on Planned(cluster) at node {
-    when cluster.cib.quorate else "nothing starts without quorum"
-    assert keepsStoredName: cluster.cib.nodes[cluster.hosts[3]].name == "y"
-  }
-  on MachineFenced(name) at node { fenced := fenced or name == "y" }
-}
-
-/// The last member of release 0.4.2 leaves the ring.
-model RollingUpgrade {
-  nodes old: 2 of InstalledNode { Installation { export: OldName }, Controller { initial: firstCib() } }
-  nodes third: 1 of InstalledNode {
-    Installation { export: OldName },
-    Replicator { protocol: 8 },
-    Controller { initial: firstCib() }
-  }
-  world {
-    views View, Multicast, Deliver
-    schedule {
-      crash 3
-    }
-  }
-  monitors StoredNames, SoundPlans
-  sometimes fenced: StoredNames.fenced
-  expect holds, distinct 3
-}
-
-/// All nodes are upgraded at once, and node 3 has lost its folder.
-model UpgradeAtOnce {
-  nodes old: 2 of InstalledNode {
-    Installation { export: OldName, first: Some(EarlierFolder) },
-    Controller { initial: firstCib() }
-  }
-  nodes third: 1 of InstalledNode { Installation { first: Some(EmptyFolder) }, Controller { initial: firstCib() } }
-  world {
-    views View, Multicast, Deliver
-    restarts
-    schedule {
-      crash 1
-    }
-  }
-  monitors StoredNames, SoundPlans
-  sometimes learned: 3.keptNames != {}
-  expect holds, distinct 221
 }

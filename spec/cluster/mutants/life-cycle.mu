@@ -3,8 +3,8 @@
 use cluster/controller: Controller
 use cluster/replication: Replicator
 use cluster/models/life-cycle: RebuiltCluster, SuppliedWithoutNode, OldExports, StoredOldName, StoredOtherIds,
-  Overhauls, RemovedInMaintenance, ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders, RollingUpgrade,
-  UpgradeAtOnce
+  Overhauls, RemovedInMaintenance, ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders
+use cluster/models/kept-names: KeptNameListed, RollingUpgrade, UpgradeAtOnce
 
 /// A restored export keeps its own ids and names.
 mutant TrustsExport of Replicator on OldExports {
@@ -93,5 +93,11 @@ mutant RenamesEarlierFolder of Replicator on UpgradeAtOnce {
 /// A node that has lost its folder brings the nodelist's name back.
 mutant NewcomerRenamesItself of Replicator on UpgradeAtOnce {
   change `protocol >= keptNamesProtocol` to `false`
+  caught by keepsStoredName
+}
+
+/// Such a node is renamed once the other members' files have the kept name.
+mutant WitnessesListedName of Replicator on KeptNameListed {
+  change `withAllKept(allWitnessed(namings))` to `allWitnessed(namings)`
   caught by keepsStoredName
 }

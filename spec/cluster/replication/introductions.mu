@@ -167,7 +167,7 @@ part of Replicator {
       for node, why in rejected { emit TurnedAway(node, why) }
       if self in rejected { emit Drain }
       if rejected != {} { return false }
-      witnessed := allWitnessed(namings)
+      witnessed := withAllKept(allWitnessed(namings))
       let listed = max([size([n for n, one in m.file.names where not one.satellite]) for _, m in namings])
       outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)
       offers := { n: offer with { revision: revisions[n] } for n, offer in offers }
@@ -217,12 +217,18 @@ part of Replicator {
   fn foundingConfiguration(): Configuration =
     if founders == {} then configuration() else corrected(configuration(), founders)
 
+  /// Marks the names that any member keeps, since one that has lost its folder does not know of them.
+  fn withAllKept(given: NodeNames): NodeNames {
+    var marked = given
+    if protocol >= keptNamesProtocol {
+      for _, m in namings { marked := withKept(marked, keptIn(m.file)) }
+    }
+    return marked
+  }
+
   routine agreeOnNames(cluster: Cluster) {
     when identifies() else "the ring takes the CIB's names as given"
-    names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))
-    if protocol >= keptNamesProtocol {
-      for _, m in namings { names := withKept(names, keptIn(m.file)) }
-    }
+    names := withAllKept(agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster)))
     joining := if exists _, m in namings: m.file.dynamic then {} else replicas
   }
 
