@@ -873,12 +873,12 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu:45 */
 function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
   const { config, state } = x
-  if (!x.asked(111, full !== state.diskFull)) return x.refuse(111) // the value is unchanged
-  state.diskFull = x.wrote(112, full)
-  if (x.asked(113, size(state.replicas) !== 0)) {
+  if (!x.asked(109, full !== state.diskFull)) return x.refuse(109) // the value is unchanged
+  state.diskFull = x.wrote(110, full)
+  if (x.asked(111, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
-  if (x.asked(114, config.awaitsSaves && !full && state.phase === 'Accepting')) {
+  if (x.asked(112, config.awaitsSaves && !full && state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -894,8 +894,8 @@ function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): v
 /** spec/cluster/replication/storage.mu:89 */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(115, same(request.ring, state.synced))) return x.refuse(115) // the input is from an earlier ring
-  if (x.asked(116, stored)) {
+  if (!x.asked(113, same(request.ring, state.synced))) return x.refuse(113) // the input is from an earlier ring
+  if (x.asked(114, stored)) {
     x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
   } else {
     x.emit(Announce$({
@@ -908,20 +908,20 @@ function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked):
 /** spec/cluster/replication/introductions.mu:67 */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(117, stored)
+  state.home = x.wrote(115, stored)
 }
 
 /** spec/cluster/replication/introductions.mu:68 */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
-  state.keptNames = x.wrote(118, kept)
+  state.keptNames = x.wrote(116, kept)
 }
 
 /** spec/cluster/replication/introductions.mu:69 */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
-  if (x.asked(119, state.description !== null || config.tracksCommits)) {
-    state.hasQuorum = x.wrote(120, quorate)
+  if (x.asked(117, state.description !== null || config.tracksCommits)) {
+    state.hasQuorum = x.wrote(118, quorate)
   }
   recordUse(x)
 }
@@ -930,12 +930,12 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
-    121,
+    119,
     state.description === null && state.home === null && size(state.loaded) !== 0 && revision(x).ring.seq > 0,
   )) {
     keepNames(x, renamable(mappingOf(configuration(x).cluster), now.file.names))
   }
-  state.description = x.wrote(122, now)
+  state.description = x.wrote(120, now)
   keepNames(
     x,
     keepPairs(
@@ -943,11 +943,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
       (n, name2) => valueAt(now.file.names, n, 'spec/cluster/replication/introductions.mu:79:79').name === name2,
     ),
   )
-  if (x.asked(123, state.established)) {
+  if (x.asked(121, state.established)) {
     recordHome(x)
   }
   if (x.asked(
-    124,
+    122,
     has(state.namings, self) &&
       !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:81:28').file, ownFile(x, now)),
   )) {
@@ -958,11 +958,11 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
 /** spec/cluster/replication/introductions.mu:83 */
 function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
   const { state } = x
-  if (!x.asked(125, state.description !== null)) return x.refuse(125) // names are taken as given
-  state.witnessed = x.wrote(126, keepKeys(state.witnessed, roster.active))
+  if (!x.asked(123, state.description !== null)) return x.refuse(123) // names are taken as given
+  state.witnessed = x.wrote(124, keepKeys(state.witnessed, roster.active))
   // the cluster is starting, or its home is recorded
-  if (!x.asked(127, roster.quorate && roster.started && !state.established)) return x.refuse(127)
-  state.established = x.wrote(128, true)
+  if (!x.asked(125, roster.quorate && roster.started && !state.established)) return x.refuse(125)
+  state.established = x.wrote(126, true)
   recordHome(x)
 }
 
@@ -970,7 +970,7 @@ function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(129, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(129)
+  if (!x.asked(127, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(127)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -991,8 +991,8 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { config, state } = x
-  if (x.asked(130, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
-    state.commitState = x.wrote(131, alter(commit, { restored: config.awaitsSaves }))
+  if (x.asked(128, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(129, alter(commit, { restored: config.awaitsSaves }))
   }
 }
 
@@ -1000,13 +1000,13 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
-  if (!x.asked(132, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(132)
+  if (!x.asked(130, number2 === state.synced.seq && state.phase === 'Accepting')) return x.refuse(130)
   const request = first(state.unsavedRevocations)
   matched: {
     if (request !== null) {
-      if (x.asked(133, owner === 'Leases')) {
-        state.unsavedRevocations = x.wrote(134, drop(state.unsavedRevocations, 1))
-        if (x.asked(135, stored)) {
+      if (x.asked(131, owner === 'Leases')) {
+        state.unsavedRevocations = x.wrote(132, drop(state.unsavedRevocations, 1))
+        if (x.asked(133, stored)) {
           reportApplied(x, request, false)
         } else {
           reportNotStored(x, request)
@@ -1021,9 +1021,9 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   const saved = first(state.unsavedRevisions)
   matched2: {
     if (saved !== null) {
-      if (x.asked(136, owner === 'CibStore')) {
-        state.unsavedRevisions = x.wrote(137, drop(state.unsavedRevisions, 1))
-        if (x.asked(138, stored)) {
+      if (x.asked(134, owner === 'CibStore')) {
+        state.unsavedRevisions = x.wrote(135, drop(state.unsavedRevisions, 1))
+        if (x.asked(136, stored)) {
           announceStored(x, saved)
         } else {
           failUncommitted(x)
@@ -1040,10 +1040,10 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
 /** spec/cluster/replication.mu:195 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(139, stored !== null)) return x.refuse(139) // no CIB is stored, so the initial one applies
+  if (!x.asked(137, stored !== null)) return x.refuse(137) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(140, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(141, stored.discarded)
+    state.loaded = x.wrote(138, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(139, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
@@ -1051,9 +1051,9 @@ function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
 /** spec/cluster/replication.mu:201 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(142, size(state.loaded) === 0)) return x.refuse(142) // a stored CIB was loaded
+  if (!x.asked(140, size(state.loaded) === 0)) return x.refuse(140) // a stored CIB was loaded
   state.loaded = x.wrote(
-    143,
+    141,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -1069,27 +1069,27 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
 
 /** spec/cluster/replication.mu:224 */
 function onTransitional(x: ReplicatorWork): void {
-  x.become(144, 'Syncing')
+  x.become(142, 'Syncing')
 }
 
 /** spec/cluster/replication.mu:225 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(145, 'Syncing')
-  state.synced = x.wrote(146, ring)
-  state.replicas = x.wrote(147, members)
-  state.offers = x.wrote(148, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(149, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(150, emptyMap<NodeId, List<Revision>>())
-  state.fullDisks = x.wrote(151, emptySet<NodeId>())
+  x.become(143, 'Syncing')
+  state.synced = x.wrote(144, ring)
+  state.replicas = x.wrote(145, members)
+  state.offers = x.wrote(146, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(147, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(148, emptyMap<NodeId, List<Revision>>())
+  state.fullDisks = x.wrote(149, emptySet<NodeId>())
   forgetIntroductions(x)
   forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(152, isPerishable(p.order))) {
+    if (x.asked(150, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        153,
+        151,
         put(
           state.pending,
           id,
@@ -1103,11 +1103,11 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
 /** spec/cluster/replication.mu:243 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(154, same(ring, state.synced))) return x.refuse(154) // the input is from an earlier ring
-  if (x.asked(155, state.diskFull)) {
+  if (!x.asked(152, same(ring, state.synced))) return x.refuse(152) // the input is from an earlier ring
+  if (x.asked(153, state.diskFull)) {
     reportDisk(x)
   }
-  if (x.asked(156, config.comparesDigests)) {
+  if (x.asked(154, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -1133,55 +1133,55 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(157, same(ring, state.synced))) {
-        state.digests = x.wrote(158, put(state.digests, from2, digest))
+      if (x.asked(155, same(ring, state.synced))) {
+        state.digests = x.wrote(156, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(159, same(ring2, state.synced))) {
+      if (x.asked(157, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          160,
+          158,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(161, subset(state.replicas, keysOf(state.offers)))) return x.refuse(161)
-        state.protocol = x.wrote(162, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '260:21'))
+        if (!x.asked(159, subset(state.replicas, keysOf(state.offers)))) return x.refuse(159)
+        state.protocol = x.wrote(160, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '260:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(163, state.protocol >= oldestProtocol)) return x.refuse(163)
+        if (!x.asked(161, state.protocol >= oldestProtocol)) return x.refuse(161)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
         const admitted = admitMembers(x)
-        if (x.asked(164, admitted && allHaveIt(x))) {
+        if (x.asked(162, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), false)
-        } else if (x.asked(165, admitted && self === newest(x))) {
+        } else if (x.asked(163, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(166, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(164, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(167, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(165, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(168, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(166, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(169, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(170, false)
+      if (x.asked(167, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(168, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, isForeignTo(x, from2))
         break matched
@@ -1189,49 +1189,49 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'CommitOffer') {
       const { ring: ring6, commit: theirs3 } = msg
-      if (x.asked(171, same(ring6, state.synced))) {
-        state.commitOffers = x.wrote(172, put(state.commitOffers, from2, theirs3))
+      if (x.asked(169, same(ring6, state.synced))) {
+        state.commitOffers = x.wrote(170, put(state.commitOffers, from2, theirs3))
         break matched
       }
     }
     if (msg.kind === 'RevisionStored') {
       const { ring: ring7, revision: theirs4 } = msg
-      if (x.asked(173, same(ring7, state.synced) && state.phase === 'Accepting')) {
+      if (x.asked(171, same(ring7, state.synced) && state.phase === 'Accepting')) {
         countStored(x, from2, theirs4)
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(174, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(172, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(175, state.phase === 'Accepting')) {
+      if (x.asked(173, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(176, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(174, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring8, asker: asker2, id: id3 } = msg
-      if (x.asked(177, isOwnRequest(x, ring8, asker2, id3))) {
+      if (x.asked(175, isOwnRequest(x, ring8, asker2, id3))) {
         failForSpace(x, id3, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskReport') {
       const { ring: ring9, full } = msg
-      if (x.asked(178, same(ring9, state.synced))) {
+      if (x.asked(176, same(ring9, state.synced))) {
         state.fullDisks = x.wrote(
-          179,
+          177,
           full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
         )
         break matched
@@ -1239,7 +1239,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'SpaceWanted') {
       const { ring: ring10, id: id4, bytes } = msg
-      if (x.asked(180, same(ring10, state.synced))) {
+      if (x.asked(178, same(ring10, state.synced))) {
         x.emit(CheckSpace$({
           kind: 'CheckSpace',
           request: RequestKey$({ ring: ring10, asker: from2, id: id4 }),
@@ -1250,7 +1250,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'SpaceReport') {
       const { ring: ring11, asker: asker3, id: id5, enough } = msg
-      if (x.asked(181, isOwnRequest(x, ring11, asker3, id5))) {
+      if (x.asked(179, isOwnRequest(x, ring11, asker3, id5))) {
         countSpace(x, id5, from2, enough)
         break matched
       }
@@ -1268,16 +1268,16 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(182, state.phase === 'Syncing')) {
+  if (x.asked(180, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(183, 'Accepting')
-  state.writable = x.wrote(184, quorate)
-  if (!x.asked(185, quorate)) return x.refuse(185) // nothing changes without quorum
-  state.served = x.wrote(186, true)
-  if (x.asked(187, revision(x).ring.seq === 0)) {
+  x.become(181, 'Accepting')
+  state.writable = x.wrote(182, quorate)
+  if (!x.asked(183, quorate)) return x.refuse(183) // nothing changes without quorum
+  state.served = x.wrote(184, true)
+  if (x.asked(185, revision(x).ring.seq === 0)) {
     store(
       x,
       alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
@@ -1291,16 +1291,16 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
 /** spec/cluster/replication.mu:325 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(188, !has(keysOf(state.pending), id))) return x.refuse(188) // the request is already pending
-  if (x.asked(189, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
+  if (!x.asked(186, !has(keysOf(state.pending), id))) return x.refuse(186) // the request is already pending
+  if (x.asked(187, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  if (x.asked(190, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(188, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    191,
+    189,
     put(
       state.pending,
       id,
@@ -1315,9 +1315,9 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
       }),
     ),
   )
-  if (x.asked(192, state.phase === 'Accepting')) {
+  if (x.asked(190, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(193, isPerishable(order))) {
+  } else if (x.asked(191, isPerishable(order))) {
     answer(x, id, false)
   }
 }
@@ -1325,7 +1325,7 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
 /** spec/cluster/replication.mu:339 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(194, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(192, dropKeys(state.pending, setOf<number>([id])))
 }
 
 /** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:465) */
@@ -1554,7 +1554,7 @@ function admitMembers(x: ReplicatorWork): boolean {
     if (x.asked(30, size(rejected) !== 0)) {
       return false
     }
-    state.witnessed = x.wrote(31, allWitnessed(state.namings))
+    state.witnessed = x.wrote(31, withAllKept(x, allWitnessed(state.namings)))
     const listed = max(
       new List<number>(
         state.namings.values.map(
@@ -1602,28 +1602,26 @@ function setAside(x: ReplicatorWork): void {
   recordHome(x)
 }
 
-/** spec/cluster/replication/introductions.mu:220 */
+/** spec/cluster/replication/introductions.mu:229 */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
   if (!x.asked(36, identifies(x))) return // the ring takes the CIB's names as given
   state.names = x.wrote(
     37,
-    agreedNames(state.witnessed, new List<NodelistFile>(state.namings.values.map(m => m.file)), mappingOf(cluster)),
+    withAllKept(
+      x,
+      agreedNames(state.witnessed, new List<NodelistFile>(state.namings.values.map(m => m.file)), mappingOf(cluster)),
+    ),
   )
-  if (x.asked(38, state.protocol >= keptNamesProtocol)) {
-    for (const m2 of state.namings.values) {
-      state.names = x.wrote(39, withKept(state.names, keptIn(m2.file)))
-    }
-  }
-  state.joining = x.wrote(40, state.namings.values.some(m3 => m3.file.dynamic) ? emptySet<NodeId>() : state.replicas)
+  state.joining = x.wrote(38, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
-/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:237) */
+/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:243) */
 function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
   noteKeptNames(x, now.cluster)
-  if (x.asked(41, !same(now, given2))) {
+  if (x.asked(39, !same(now, given2))) {
     const before2 = namesIn(given2.cluster)
     const after = namesIn(now.cluster)
     x.emit(NodesCorrected$({
@@ -1641,7 +1639,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
 
 /**
  * Stores a new CIB as the next revision. It cannot remove a node that may run resources.
- * (spec/cluster/replication/introductions.mu:253)
+ * (spec/cluster/replication/introductions.mu:259)
  */
 function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -1651,11 +1649,11 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
 
 /**
  * Stores the correction that the controller has used since the ring began.
- * (spec/cluster/replication/introductions.mu:259)
+ * (spec/cluster/replication/introductions.mu:265)
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
-  if (!x.asked(42, !same(now, configuration(x)))) return // the stored CIB is right
+  if (!x.asked(40, !same(now, configuration(x)))) return // the stored CIB is right
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
@@ -1663,27 +1661,27 @@ function storeCorrection(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu:53 */
 function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
   const { state } = x
-  if (!x.asked(43, !same(now, state.commitState))) return // the value is unchanged
-  state.commitState = x.wrote(44, now)
+  if (!x.asked(41, !same(now, state.commitState))) return // the value is unchanged
+  state.commitState = x.wrote(42, now)
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
 /** spec/cluster/replication/commits.mu:61 */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
-  state.commitOffers = x.wrote(45, emptyMap<NodeId, CommitState>())
-  state.committing = x.wrote(46, false)
-  state.reportedRevision = x.wrote(47, null)
-  state.storedRevisions = x.wrote(48, emptyMap<NodeId, Revision>())
-  state.uncommitted = x.wrote(49, List.of<Uncommitted>())
-  state.unsavedRevisions = x.wrote(50, List.of<Revision>())
-  state.unsavedRevocations = x.wrote(51, List.of<RequestKey>())
+  state.commitOffers = x.wrote(43, emptyMap<NodeId, CommitState>())
+  state.committing = x.wrote(44, false)
+  state.reportedRevision = x.wrote(45, null)
+  state.storedRevisions = x.wrote(46, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(47, List.of<Uncommitted>())
+  state.unsavedRevisions = x.wrote(48, List.of<Revision>())
+  state.unsavedRevocations = x.wrote(49, List.of<RequestKey>())
 }
 
 /** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu:71) */
 function offerCommitState(x: ReplicatorWork): void {
   const { config, state } = x
-  if (x.asked(52, config.tracksCommits)) {
+  if (x.asked(50, config.tracksCommits)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CommitOffer$({ kind: 'CommitOffer', ring: state.synced, commit: ownCommitState(x) }),
@@ -1697,12 +1695,12 @@ function offerCommitState(x: ReplicatorWork): void {
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
-  state.committing = x.wrote(53, allTrackCommits(x))
+  state.committing = x.wrote(51, allTrackCommits(x))
   const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
   const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
-  if (x.asked(54, !state.committing)) {
+  if (x.asked(52, !state.committing)) {
     storeCommitState(x, null)
-  } else if (x.asked(55, size(holders) === 0)) {
+  } else if (x.asked(53, size(holders) === 0)) {
     storeCommitState(x, presumedCommitted(revision(x)))
   } else {
     let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:107:20'), {
@@ -1710,7 +1708,7 @@ function adoptCommitState(x: ReplicatorWork): void {
       restored: holders.items.some(one3 => one3.restored),
     })
     for (const one4 of states.items) {
-      if (x.asked(56, older(merged.committed, one4.committed))) {
+      if (x.asked(54, older(merged.committed, one4.committed))) {
         merged = alter(merged, { committed: one4.committed })
       }
     }
@@ -1725,7 +1723,7 @@ function adoptCommitState(x: ReplicatorWork): void {
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
-  if (x.asked(57, state.committing && state.hasQuorum)) {
+  if (x.asked(55, state.committing && state.hasQuorum)) {
     storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored: false }))
   }
 }
@@ -1734,10 +1732,10 @@ function recordUse(x: ReplicatorWork): void {
 function reportRevision(x: ReplicatorWork): void {
   const { config, state } = x
   // the revision is committed or reported
-  if (!x.asked(58, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  if (!x.asked(56, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
   storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
-  state.reportedRevision = x.wrote(59, revision(x))
-  if (x.asked(60, config.awaitsSaves)) {
+  state.reportedRevision = x.wrote(57, revision(x))
+  if (x.asked(58, config.awaitsSaves)) {
     awaitRevision(x)
   } else {
     announceStored(x, revision(x))
@@ -1747,7 +1745,7 @@ function reportRevision(x: ReplicatorWork): void {
 /** spec/cluster/replication/commits.mu:135 */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
-  if (x.asked(61, same(state.replicas, setOf<NodeId>([self])))) {
+  if (x.asked(59, same(state.replicas, setOf<NodeId>([self])))) {
     countStored(x, self, saved)
   } else {
     x.emit(Announce$({
@@ -1760,12 +1758,12 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
 /** spec/cluster/replication/commits.mu:143 */
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Order): void {
   const { config, state } = x
-  if (x.asked(62, changesConfiguration(order) && awaitsCommit(x))) {
-    state.uncommitted = x.wrote(63, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
-    if (x.asked(64, config.awaitsSaves)) {
+  if (x.asked(60, changesConfiguration(order) && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(61, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+    if (x.asked(62, config.awaitsSaves)) {
       reportRevision(x)
     }
-  } else if (x.asked(65, revocationNeedsSave(x, order))) {
+  } else if (x.asked(63, revocationNeedsSave(x, order))) {
     awaitRevocation(x, request)
   } else {
     reportApplied(x, request, changesConfiguration(order))
@@ -1775,21 +1773,21 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Orde
 /** spec/cluster/replication/commits.mu:154 */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
-  state.storedRevisions = x.wrote(66, put(state.storedRevisions, member, theirs))
+  state.storedRevisions = x.wrote(64, put(state.storedRevisions, member, theirs))
   // some members have yet to store it
   if (!x.asked(
-    67,
+    65,
     subset(state.replicas, keysOf(state.storedRevisions)) &&
       !state.storedRevisions.values.some(other => older(other, theirs)),
   )) return
   storeCommitState(x, alter(ownCommitState(x), { committed: theirs }))
   for (const one of state.uncommitted.items) {
-    if (x.asked(68, !older(theirs, one.revision))) {
+    if (x.asked(66, !older(theirs, one.revision))) {
       reportApplied(x, one.request, true)
     }
   }
   state.uncommitted = x.wrote(
-    69,
+    67,
     new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(theirs, one2.revision))),
   )
 }
@@ -1797,14 +1795,14 @@ function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void 
 /** spec/cluster/replication/slow-saves.mu:18 */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
-  state.unsavedRevisions = x.wrote(70, append(state.unsavedRevisions, revision(x)))
+  state.unsavedRevisions = x.wrote(68, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
 /** spec/cluster/replication/slow-saves.mu:26 */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
-  state.unsavedRevocations = x.wrote(71, append(state.unsavedRevocations, request))
+  state.unsavedRevocations = x.wrote(69, append(state.unsavedRevocations, request))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Leases', number: state.synced.seq }))
 }
 
@@ -1817,8 +1815,8 @@ function failUncommitted(x: ReplicatorWork): void {
   for (const one of state.uncommitted.items) {
     reportNotStored(x, one.request)
   }
-  state.uncommitted = x.wrote(72, List.of<Uncommitted>())
-  state.reportedRevision = x.wrote(73, null)
+  state.uncommitted = x.wrote(70, List.of<Uncommitted>())
+  state.reportedRevision = x.wrote(71, null)
 }
 
 /** spec/cluster/replication/slow-saves.mu:49 */
@@ -1838,13 +1836,13 @@ function reportNotStored(x: ReplicatorWork, request: RequestKey): void {
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(74, foreign)) {
+  if (x.asked(72, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(75, !same(given2, before2))) {
+  } else if (x.asked(73, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
-    if (x.asked(76, conflict)) {
+    if (x.asked(74, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
@@ -1859,7 +1857,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(77, size(state.discarded) !== 0)) {
+  if (x.asked(75, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: KeepsAside$({
@@ -1870,7 +1868,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
       }),
     }))
   }
-  state.founders = x.wrote(78, foundingNodes(x))
+  state.founders = x.wrote(76, foundingNodes(x))
   const now = correct(x, given2, state.founders)
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
@@ -1881,15 +1879,15 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
 /** spec/cluster/replication/adoption.mu:52 */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(79, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(77, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
 /** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:216) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(80, List.of<Configuration>(now))
+  state.loaded = x.wrote(78, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
-  if (x.asked(81, state.phase === 'Accepting')) {
+  if (x.asked(79, state.phase === 'Accepting')) {
     reportRevision(x)
   }
 }
@@ -1920,21 +1918,21 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(82, allowed)) {
+      if (x.asked(80, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(83, allowed)) {
+      if (x.asked(81, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(84, allowed)) {
+      if (x.asked(82, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -1944,48 +1942,48 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(85, !granted)) {
+      if (x.asked(83, !granted)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(86, allowed)) {
+      if (x.asked(84, allowed)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(87, allowed)) {
+  if (x.asked(85, allowed)) {
     reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(88, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(86, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    89,
+    87,
     put(state.pending, id, alter(valueAt(state.pending, id, '358:5'), { waiting: state.replicas })),
   )
-  if (x.asked(90, !same(revision(x), before2))) {
+  if (x.asked(88, !same(revision(x), before2))) {
     state.pending = x.wrote(
-      91,
+      89,
       put(state.pending, id, alter(valueAt(state.pending, id, '359:31'), { revision: revision(x) })),
     )
   }
-  if (x.asked(92, order.kind === 'Revise')) {
+  if (x.asked(90, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      93,
+      91,
       put(state.pending, id, alter(valueAt(state.pending, id, '360:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    94,
+    92,
     put(state.pending, id, alter(valueAt(state.pending, id, '361:5'), { refused: !accepted })),
   )
-  if (x.asked(95, !accepted && !valueAt(state.pending, id, '364:29').repeated)) {
+  if (x.asked(93, !accepted && !valueAt(state.pending, id, '364:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(96, !allowed)) {
+  if (x.asked(94, !allowed)) {
     answer(x, id, false)
   }
 }
@@ -1997,22 +1995,22 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(97, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(95, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(98, size(results) === 0)) {
+  if (x.asked(96, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(99, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(100, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(97, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(98, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(101, edit.resolves)) {
+  if (x.asked(99, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
@@ -2033,7 +2031,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(102, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(100, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
@@ -2043,10 +2041,10 @@ function confirmEpoch(x: ReplicatorWork): void {
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(103, valueAt(state.pending, id, '414:10').waiting !== null)) return
+  if (!x.asked(101, valueAt(state.pending, id, '414:10').waiting !== null)) return
   const waiting = without(valueAt(state.pending, id, '415:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(104, put(state.pending, id, alter(valueAt(state.pending, id, '416:5'), { waiting })))
-  if (x.asked(105, size(waiting) === 0)) {
+  state.pending = x.wrote(102, put(state.pending, id, alter(valueAt(state.pending, id, '416:5'), { waiting })))
+  if (x.asked(103, size(waiting) === 0)) {
     answer(x, id, true)
   }
 }
@@ -2058,13 +2056,13 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
   const done2 = decided && !valueAt(state.pending, id, '422:32').refused
-  if (x.asked(106, decided && !done2)) {
+  if (x.asked(104, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
   const made = valueAt(state.pending, id, '424:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(107, done2 && made.epoch > 0)) {
+      if (x.asked(105, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({ kind: 'Acknowledged', revision: made }))
         break matched
       }
@@ -2074,7 +2072,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(108, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(106, dropKeys(state.pending, setOf<number>([id])))
   x.emit(Answer$({ kind: 'Answer', id, done: done2 }))
 }
 
@@ -2105,8 +2103,8 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
 /** spec/cluster/replication.mu:459 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(109, List.of<Configuration>())
-  state.conflicts = x.wrote(110, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(107, List.of<Configuration>())
+  state.conflicts = x.wrote(108, emptyMap<NodeId, List<Revision>>())
 }
 
 /**
@@ -2220,8 +2218,22 @@ function foundingConfiguration(x: ReplicatorReading): Configuration {
 }
 
 /**
+ * Marks the names that any member keeps, since one that has lost its folder does not know of them.
+ * (spec/cluster/replication/introductions.mu:221)
+ */
+function withAllKept({ state }: ReplicatorReading, given2: SortedMap<NodeId, NodeName>): SortedMap<NodeId, NodeName> {
+  let marked: SortedMap<NodeId, NodeName> = given2
+  if (state.protocol >= keptNamesProtocol) {
+    for (const m of state.namings.values) {
+      marked = withKept(marked, keptIn(m.file))
+    }
+  }
+  return marked
+}
+
+/**
  * A configuration with the agreed names, and with the `kept` nodes.
- * (spec/cluster/replication/introductions.mu:230)
+ * (spec/cluster/replication/introductions.mu:236)
  */
 function corrected({ state }: ReplicatorReading, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   if (size(state.names) === 0) {
@@ -2420,170 +2432,168 @@ const sitesOfReplicator: readonly Site[] = [
   /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 162, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
   /* 29 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 168, column: 10, text: 'self in rejected' },
   /* 30 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 169, column: 10, text: 'rejected != {}' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 7, text: 'witnessed := allWitnessed(namings)', field: 'witnessed' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 170, column: 7, text: 'witnessed := withAllKept(allWitnessed(namings))', field: 'witnessed' },
   /* 32 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 172, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
   /* 33 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 173, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
   /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 174, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
   /* 35 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 176, column: 8, text: 'wantsCib' },
-  /* 36 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 221, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 222, column: 5, text: 'names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))', field: 'names' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 223, column: 8, text: 'protocol >= keptNamesProtocol' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 224, column: 29, text: 'names := withKept(names, keptIn(m.file))', field: 'names' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 226, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 241, column: 8, text: 'now != given' },
-  /* 42 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 261, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 43 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 54, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 55, column: 5, text: 'commitState := now', field: 'commitState' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'committing := false', field: 'committing' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 72, column: 8, text: 'config.tracksCommits' },
-  /* 53 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 99, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
-  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 8, text: 'not committing' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 104, column: 15, text: 'holders == []' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 120, column: 8, text: 'committing and hasQuorum' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 130, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 132, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 8, text: 'config.awaitsSaves' },
-  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 136, column: 8, text: 'replicas == { self }' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 145, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 10, text: 'config.awaitsSaves' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 147, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 155, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 156, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 10, text: 'not older(theirs, one.revision)' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 162, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 80 */ { kind: 'assign', file, line: 217, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 81 */ { kind: 'if', file, line: 219, column: 8, text: 'phase == Accepting' },
-  /* 82 */ { kind: 'where', file, line: 347, column: 26, text: 'allowed' },
-  /* 83 */ { kind: 'where', file, line: 348, column: 41, text: 'allowed' },
-  /* 84 */ { kind: 'where', file, line: 349, column: 34, text: 'allowed' },
-  /* 85 */ { kind: 'where', file, line: 353, column: 38, text: 'not granted' },
-  /* 86 */ { kind: 'if', file, line: 354, column: 15, text: 'allowed' },
-  /* 87 */ { kind: 'if', file, line: 356, column: 8, text: 'allowed' },
-  /* 88 */ { kind: 'when', file, line: 357, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 89 */ { kind: 'assign', file, line: 358, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 90 */ { kind: 'if', file, line: 359, column: 8, text: 'revision() != before' },
-  /* 91 */ { kind: 'assign', file, line: 359, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 92 */ { kind: 'if', file, line: 360, column: 8, text: 'order is Revise(_)' },
-  /* 93 */ { kind: 'assign', file, line: 360, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 94 */ { kind: 'assign', file, line: 361, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 95 */ { kind: 'if', file, line: 364, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 96 */ { kind: 'if', file, line: 368, column: 8, text: 'not allowed' },
-  /* 97 */ { kind: 'if', file, line: 374, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 98 */ { kind: 'if', file, line: 379, column: 8, text: 'results == []' },
-  /* 99 */ { kind: 'if', file, line: 383, column: 8, text: 'edit.content == Unchanged' },
-  /* 100 */ { kind: 'if', file, line: 386, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 101 */ { kind: 'if', file, line: 389, column: 8, text: 'edit.resolves' },
-  /* 102 */ { kind: 'when', file, line: 406, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 103 */ { kind: 'when', file, line: 414, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 104 */ { kind: 'assign', file, line: 416, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 105 */ { kind: 'if', file, line: 417, column: 8, text: 'waiting == {}' },
-  /* 106 */ { kind: 'if', file, line: 423, column: 8, text: 'decided and not done' },
-  /* 107 */ { kind: 'where', file, line: 425, column: 24, text: 'done and made.epoch > 0' },
-  /* 108 */ { kind: 'assign', file, line: 428, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 109 */ { kind: 'assign', file, line: 460, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 110 */ { kind: 'assign', file, line: 461, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 49, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
-  /* 115 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 90, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 91, column: 8, text: 'stored' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and loaded != [] and revision().ring.seq > 0' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
-  /* 124 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 125 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
-  /* 127 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'established := true', field: 'established' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 49, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
-  /* 133 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 35, column: 10, text: 'stored' },
-  /* 136 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
-  /* 139 */ { kind: 'when', file, line: 196, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 140 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 141 */ { kind: 'assign', file, line: 198, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 142 */ { kind: 'when', file, line: 202, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 143 */ { kind: 'assign', file, line: 203, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 144 */ { kind: 'assign', file, line: 224, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 145 */ { kind: 'assign', file, line: 226, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 146 */ { kind: 'assign', file, line: 227, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 147 */ { kind: 'assign', file, line: 228, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 148 */ { kind: 'assign', file, line: 229, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 149 */ { kind: 'assign', file, line: 230, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 150 */ { kind: 'assign', file, line: 231, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 151 */ { kind: 'assign', file, line: 232, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 152 */ { kind: 'if', file, line: 236, column: 10, text: 'isPerishable(p.order)' },
-  /* 153 */ { kind: 'assign', file, line: 239, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 154 */ { kind: 'when', file, line: 244, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 155 */ { kind: 'if', file, line: 245, column: 8, text: 'diskFull' },
-  /* 156 */ { kind: 'if', file, line: 246, column: 8, text: 'config.comparesDigests' },
-  /* 157 */ { kind: 'where', file, line: 256, column: 37, text: 'ring == synced' },
-  /* 158 */ { kind: 'assign', file, line: 256, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 159 */ { kind: 'where', file, line: 257, column: 59, text: 'ring == synced' },
-  /* 160 */ { kind: 'assign', file, line: 258, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 161 */ { kind: 'when', file, line: 259, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 162 */ { kind: 'assign', file, line: 260, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 163 */ { kind: 'when', file, line: 261, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 164 */ { kind: 'if', file, line: 264, column: 12, text: 'admitted and allHaveIt()' },
-  /* 165 */ { kind: 'if', file, line: 266, column: 19, text: 'admitted and self == newest()' },
-  /* 166 */ { kind: 'assign', file, line: 269, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 167 */ { kind: 'where', file, line: 271, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 168 */ { kind: 'where', file, line: 277, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 169 */ { kind: 'where', file, line: 281, column: 38, text: 'ring == synced and wantsCib' },
-  /* 170 */ { kind: 'assign', file, line: 282, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 171 */ { kind: 'where', file, line: 286, column: 39, text: 'ring == synced' },
-  /* 172 */ { kind: 'assign', file, line: 286, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
-  /* 173 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
-  /* 174 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 175 */ { kind: 'where', file, line: 289, column: 47, text: 'phase == Accepting' },
-  /* 176 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 177 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 178 */ { kind: 'where', file, line: 292, column: 36, text: 'ring == synced' },
-  /* 179 */ { kind: 'assign', file, line: 292, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 180 */ { kind: 'where', file, line: 294, column: 42, text: 'ring == synced' },
-  /* 181 */ { kind: 'where', file, line: 298, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 182 */ { kind: 'if', file, line: 307, column: 8, text: 'phase == Syncing' },
-  /* 183 */ { kind: 'assign', file, line: 310, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 184 */ { kind: 'assign', file, line: 311, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 185 */ { kind: 'when', file, line: 312, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 186 */ { kind: 'assign', file, line: 313, column: 5, text: 'served := true', field: 'served' },
-  /* 187 */ { kind: 'if', file, line: 315, column: 8, text: 'revision().ring.seq == 0' },
-  /* 188 */ { kind: 'when', file, line: 326, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 189 */ { kind: 'if', file, line: 327, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 190 */ { kind: 'if', file, line: 328, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 191 */ { kind: 'assign', file, line: 333, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 192 */ { kind: 'if', file, line: 334, column: 8, text: 'phase == Accepting' },
-  /* 193 */ { kind: 'if', file, line: 334, column: 50, text: 'isPerishable(order)' },
-  /* 194 */ { kind: 'assign', file, line: 339, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 36 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 230, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 231, column: 5, text: 'names := withAllKept(agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster)))', field: 'names' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 247, column: 8, text: 'now != given' },
+  /* 40 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 267, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 54, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 55, column: 5, text: 'commitState := now', field: 'commitState' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'committing := false', field: 'committing' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 65, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 66, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 67, column: 5, text: 'unsavedRevisions := []', field: 'unsavedRevisions' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 68, column: 5, text: 'unsavedRevocations := []', field: 'unsavedRevocations' },
+  /* 50 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 72, column: 8, text: 'config.tracksCommits' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 99, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 8, text: 'not committing' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 104, column: 15, text: 'holders == []' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 120, column: 8, text: 'committing and hasQuorum' },
+  /* 56 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 130, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 132, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 8, text: 'config.awaitsSaves' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 136, column: 8, text: 'replicas == { self }' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 145, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 10, text: 'config.awaitsSaves' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 147, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 155, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 156, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 10, text: 'not older(theirs, one.revision)' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 162, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 47, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 78 */ { kind: 'assign', file, line: 217, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 79 */ { kind: 'if', file, line: 219, column: 8, text: 'phase == Accepting' },
+  /* 80 */ { kind: 'where', file, line: 347, column: 26, text: 'allowed' },
+  /* 81 */ { kind: 'where', file, line: 348, column: 41, text: 'allowed' },
+  /* 82 */ { kind: 'where', file, line: 349, column: 34, text: 'allowed' },
+  /* 83 */ { kind: 'where', file, line: 353, column: 38, text: 'not granted' },
+  /* 84 */ { kind: 'if', file, line: 354, column: 15, text: 'allowed' },
+  /* 85 */ { kind: 'if', file, line: 356, column: 8, text: 'allowed' },
+  /* 86 */ { kind: 'when', file, line: 357, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 87 */ { kind: 'assign', file, line: 358, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 88 */ { kind: 'if', file, line: 359, column: 8, text: 'revision() != before' },
+  /* 89 */ { kind: 'assign', file, line: 359, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 90 */ { kind: 'if', file, line: 360, column: 8, text: 'order is Revise(_)' },
+  /* 91 */ { kind: 'assign', file, line: 360, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 92 */ { kind: 'assign', file, line: 361, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 93 */ { kind: 'if', file, line: 364, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 94 */ { kind: 'if', file, line: 368, column: 8, text: 'not allowed' },
+  /* 95 */ { kind: 'if', file, line: 374, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 96 */ { kind: 'if', file, line: 379, column: 8, text: 'results == []' },
+  /* 97 */ { kind: 'if', file, line: 383, column: 8, text: 'edit.content == Unchanged' },
+  /* 98 */ { kind: 'if', file, line: 386, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 99 */ { kind: 'if', file, line: 389, column: 8, text: 'edit.resolves' },
+  /* 100 */ { kind: 'when', file, line: 406, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 101 */ { kind: 'when', file, line: 414, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 102 */ { kind: 'assign', file, line: 416, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 103 */ { kind: 'if', file, line: 417, column: 8, text: 'waiting == {}' },
+  /* 104 */ { kind: 'if', file, line: 423, column: 8, text: 'decided and not done' },
+  /* 105 */ { kind: 'where', file, line: 425, column: 24, text: 'done and made.epoch > 0' },
+  /* 106 */ { kind: 'assign', file, line: 428, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 107 */ { kind: 'assign', file, line: 460, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 108 */ { kind: 'assign', file, line: 461, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 109 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
+  /* 110 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 49, column: 8, text: 'config.awaitsSaves and not full and phase == Accepting' },
+  /* 113 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 90, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 91, column: 8, text: 'stored' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 30, text: 'keptNames := kept', field: 'keptNames' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'description != None or config.tracksCommits' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 8, text: 'description == None and home == None and loaded != [] and revision().ring.seq > 0' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 80, column: 8, text: 'established' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 123 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 84, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 85, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
+  /* 125 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 86, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 87, column: 5, text: 'established := true', field: 'established' },
+  /* 127 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 192, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 49, column: 7, text: 'commitState := Some(commit with { restored: config.awaitsSaves })', field: 'commitState' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/replication/slow-saves.mu', line: 32, column: 10, text: 'number == synced.seq and phase == Accepting', reason: 'its ring has ended' },
+  /* 131 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 33, column: 55, text: 'owner == "Leases"' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 34, column: 7, text: 'unsavedRevocations := drop(unsavedRevocations, 1)', field: 'unsavedRevocations' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 35, column: 10, text: 'stored' },
+  /* 134 */ { kind: 'where', file: 'spec/cluster/replication/slow-saves.mu', line: 37, column: 51, text: 'owner == "CibStore"' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 38, column: 7, text: 'unsavedRevisions := drop(unsavedRevisions, 1)', field: 'unsavedRevisions' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/replication/slow-saves.mu', line: 39, column: 10, text: 'stored' },
+  /* 137 */ { kind: 'when', file, line: 196, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 138 */ { kind: 'assign', file, line: 197, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 139 */ { kind: 'assign', file, line: 198, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 140 */ { kind: 'when', file, line: 202, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 141 */ { kind: 'assign', file, line: 203, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 142 */ { kind: 'assign', file, line: 224, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 143 */ { kind: 'assign', file, line: 226, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 144 */ { kind: 'assign', file, line: 227, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 145 */ { kind: 'assign', file, line: 228, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 146 */ { kind: 'assign', file, line: 229, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 147 */ { kind: 'assign', file, line: 230, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 148 */ { kind: 'assign', file, line: 231, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 149 */ { kind: 'assign', file, line: 232, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 150 */ { kind: 'if', file, line: 236, column: 10, text: 'isPerishable(p.order)' },
+  /* 151 */ { kind: 'assign', file, line: 239, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 152 */ { kind: 'when', file, line: 244, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 153 */ { kind: 'if', file, line: 245, column: 8, text: 'diskFull' },
+  /* 154 */ { kind: 'if', file, line: 246, column: 8, text: 'config.comparesDigests' },
+  /* 155 */ { kind: 'where', file, line: 256, column: 37, text: 'ring == synced' },
+  /* 156 */ { kind: 'assign', file, line: 256, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 157 */ { kind: 'where', file, line: 257, column: 59, text: 'ring == synced' },
+  /* 158 */ { kind: 'assign', file, line: 258, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 159 */ { kind: 'when', file, line: 259, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 160 */ { kind: 'assign', file, line: 260, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 161 */ { kind: 'when', file, line: 261, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 162 */ { kind: 'if', file, line: 264, column: 12, text: 'admitted and allHaveIt()' },
+  /* 163 */ { kind: 'if', file, line: 266, column: 19, text: 'admitted and self == newest()' },
+  /* 164 */ { kind: 'assign', file, line: 269, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 165 */ { kind: 'where', file, line: 271, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 166 */ { kind: 'where', file, line: 277, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 167 */ { kind: 'where', file, line: 281, column: 38, text: 'ring == synced and wantsCib' },
+  /* 168 */ { kind: 'assign', file, line: 282, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 169 */ { kind: 'where', file, line: 286, column: 39, text: 'ring == synced' },
+  /* 170 */ { kind: 'assign', file, line: 286, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 171 */ { kind: 'where', file, line: 287, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 172 */ { kind: 'assign', file, line: 288, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 173 */ { kind: 'where', file, line: 289, column: 47, text: 'phase == Accepting' },
+  /* 174 */ { kind: 'where', file, line: 290, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 175 */ { kind: 'where', file, line: 291, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 176 */ { kind: 'where', file, line: 292, column: 36, text: 'ring == synced' },
+  /* 177 */ { kind: 'assign', file, line: 292, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 178 */ { kind: 'where', file, line: 294, column: 42, text: 'ring == synced' },
+  /* 179 */ { kind: 'where', file, line: 298, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 180 */ { kind: 'if', file, line: 307, column: 8, text: 'phase == Syncing' },
+  /* 181 */ { kind: 'assign', file, line: 310, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 182 */ { kind: 'assign', file, line: 311, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 183 */ { kind: 'when', file, line: 312, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 184 */ { kind: 'assign', file, line: 313, column: 5, text: 'served := true', field: 'served' },
+  /* 185 */ { kind: 'if', file, line: 315, column: 8, text: 'revision().ring.seq == 0' },
+  /* 186 */ { kind: 'when', file, line: 326, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 187 */ { kind: 'if', file, line: 327, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 188 */ { kind: 'if', file, line: 328, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 189 */ { kind: 'assign', file, line: 333, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 190 */ { kind: 'if', file, line: 334, column: 8, text: 'phase == Accepting' },
+  /* 191 */ { kind: 'if', file, line: 334, column: 50, text: 'isPerishable(order)' },
+  /* 192 */ { kind: 'assign', file, line: 339, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2687,7 +2697,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '4407ba58b47315326b2be8fb9fa9011496cf2a08ff63b7bcb017439dacbd2fe0',
+  hash: '7c2ea94229b3c6e1b0234706e16cbbb0c648a7c4cf1aeb23a19ab1505f3ff41b',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: 'fa2a00abfdd6595a834aca909b7ea56c6a49c9ddaeb632a4ef0051fa533a5ae8',
+  hash: '4e57ec9abb5c46b24222fb4184829fa430a480830bf53a2e00eb87272a1e2738',
   config: settings.fields,
   phases: [],
   state: rules.state,

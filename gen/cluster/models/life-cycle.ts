@@ -148,19 +148,25 @@ export type LoadExport = Rec & { readonly kind: 'LoadExport'; readonly export: E
 /** A reload of a newer file, which gives id 3 to `z` or lacks it. (spec/cluster/models/life-cycle.mu:50) */
 export type ReloadFile = Rec & { readonly kind: 'ReloadFile'; readonly reuses: boolean }
 
-/** spec/cluster/models/life-cycle.mu:51 */
+/**
+ * A reload of a file that calls node 3 as the CIB of release 0.4.2 does.
+ * (spec/cluster/models/life-cycle.mu:52)
+ */
+export type ListStoredName = Rec & { readonly kind: 'ListStoredName' }
+
+/** spec/cluster/models/life-cycle.mu:53 */
 export type StopNode = Rec & { readonly kind: 'StopNode' }
 
 /**
  * The ground truth: a machine has booted as the emitting node, has started or stopped the resource, or was switched off as `node`.
- * (spec/cluster/models/life-cycle.mu:54)
+ * (spec/cluster/models/life-cycle.mu:56)
  */
 export type MachineBooted = Rec & { readonly kind: 'MachineBooted'; readonly name: string; readonly formerly: string }
 
-/** spec/cluster/models/life-cycle.mu:55 */
+/** spec/cluster/models/life-cycle.mu:57 */
 export type MachineRuns = Rec & { readonly kind: 'MachineRuns'; readonly name: string; readonly active: boolean }
 
-/** spec/cluster/models/life-cycle.mu:56 */
+/** spec/cluster/models/life-cycle.mu:58 */
 export type MachineFenced = Rec & { readonly kind: 'MachineFenced'; readonly name: string; readonly node: NodeId }
 
 export const OverhaulShape: EnumShape = {
@@ -211,6 +217,8 @@ export const ReloadFileShape: RecordShape = {
   tag: true,
   fields: [{ name: 'reuses', shape: { kind: 'bool' } }],
 }
+
+export const ListStoredNameShape: RecordShape = { kind: 'record', name: 'ListStoredName', tag: true, fields: [] }
 
 export const StopNodeShape: RecordShape = { kind: 'record', name: 'StopNode', tag: true, fields: [] }
 
@@ -282,30 +290,30 @@ export const shopHome: Home = Home$({ name: 'shop', keys: setOf<string>(['key'])
 
 export const dynamicList: Listing = Listing$({ dynamic: true, version: 0, ids: setOf<NodeId>([1, 2, 3]) })
 
-/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:63) */
+/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:65) */
 export function cibWith(source: string, names: List<string>, hosts: SortedMap<NodeId, number>): Cluster {
   let cib: Cib = trial(names, true, List.of<number>())
   for (const h of indices(names).items) {
-    if (!among<string>(itemAt(names, h, '66:8'), 'a', 'b')) {
+    if (!among<string>(itemAt(names, h, '68:8'), 'a', 'b')) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          alter(itemAt(cib.nodes, h, '67:7'), {
+          alter(itemAt(cib.nodes, h, '69:7'), {
             permanent: replaceAt(
-              itemAt(cib.nodes, h, '67:7').permanent,
+              itemAt(cib.nodes, h, '69:7').permanent,
               0,
-              alter(itemAt(itemAt(cib.nodes, h, '67:7').permanent, 0, '67:7'), {
+              alter(itemAt(itemAt(cib.nodes, h, '69:7').permanent, 0, '69:7'), {
                 values: put(
-                  itemAt(itemAt(cib.nodes, h, '67:7').permanent, 0, '67:7').values,
+                  itemAt(itemAt(cib.nodes, h, '69:7').permanent, 0, '69:7').values,
                   'liked',
                   alter(value('', null, null), { score: 9 }),
                 ),
               }),
-              '67:7',
+              '69:7',
             ),
           }),
-          '67:7',
+          '69:7',
         ),
       })
     }
@@ -329,7 +337,7 @@ export function cibWith(source: string, names: List<string>, hosts: SortedMap<No
   return Cluster$({ source, cib, hosts })
 }
 
-/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:87) */
+/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:89) */
 export function exported(export2: Export): Cluster {
   return nested(
     () => {
@@ -351,11 +359,11 @@ export function exported(export2: Export): Cluster {
       if (export2 === 'InMaintenance') return withOption(exported('Current'), 'maintenance-mode', true)
       return cibWith('shop', List.of<string>('a', 'b'), mapOf<NodeId, number>([[1, 0], [2, 1]]))
     },
-    '87:1',
+    '89:1',
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:95 */
+/** spec/cluster/models/life-cycle.mu:97 */
 export function storedAs(cluster: Cluster, seq: number): Stored {
   const lineage = List.of<Revision>(Revision$({ ring: Ring$({ rep: 1, seq }), epoch: 1 }))
   return Stored$({
@@ -371,7 +379,7 @@ export function storedAs(cluster: Cluster, seq: number): Stored {
   })
 }
 
-/** spec/cluster/models/life-cycle.mu:291 */
+/** spec/cluster/models/life-cycle.mu:297 */
 export function firstCib(): Cluster {
   return alter(exported('Current'), { source: 'first' })
 }
@@ -412,7 +420,7 @@ const fences: Named = fences$({ kind: 'fences' })
 /** The state before `start`. */
 function freshOfInstallation({ config, self }: InstallationGiven): InstallationState {
   return {
-    name: valueAt(machines, self, '121:18'),
+    name: valueAt(machines, self, '123:18'),
     listed: machines,
     version: 0,
     key: 'key',
@@ -462,6 +470,7 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .with('FirstCib', () => x => onFirstCib(x))
     .with('Synchronized', () => x => onSynchronized(x))
     .with('ReloadFile', () => (x, { body }) => onReloadFile(x, body as ReloadFile))
+    .with('ListStoredName', () => x => onListStoredName(x))
     .with('StopNode', () => x => onStopNode(x))
     .with('LoadExport', () => (x, { body }) => onLoadExport(x, body as LoadExport))
     .with('View', () => (x, { body }) => onView(x, body as View))
@@ -473,13 +482,13 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:140 */
+/** spec/cluster/models/life-cycle.mu:142 */
 function onPrepare(x: InstallationWork, { overhaul }: Prepare): void {
   const { state } = x
   state.planned = x.wrote(19, overhaul)
 }
 
-/** spec/cluster/models/life-cycle.mu:141 */
+/** spec/cluster/models/life-cycle.mu:143 */
 function onStart(x: InstallationWork): void {
   const { state } = x
   const formerly: string = state.planned === 'Replaced' ? 'z' : state.name
@@ -499,7 +508,7 @@ function onStart(x: InstallationWork): void {
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:171 */
+/** spec/cluster/models/life-cycle.mu:173 */
 function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
   const { config, state } = x
   if (x.asked(22, !config.full)) {
@@ -507,36 +516,36 @@ function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:174 */
+/** spec/cluster/models/life-cycle.mu:176 */
 function onSaveHome(x: InstallationWork, { home }: SaveHome): void {
   const { state } = x
   state.diskHome = x.wrote(24, home)
 }
 
-/** spec/cluster/models/life-cycle.mu:175 */
+/** spec/cluster/models/life-cycle.mu:177 */
 function onSaveKeptNames(x: InstallationWork, { kept }: SaveKeptNames): void {
   const { state } = x
   state.diskNames = x.wrote(25, kept)
 }
 
-/** spec/cluster/models/life-cycle.mu:176 */
+/** spec/cluster/models/life-cycle.mu:178 */
 function onFirstCib(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:177 */
+/** spec/cluster/models/life-cycle.mu:179 */
 function onSynchronized(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:192 */
+/** spec/cluster/models/life-cycle.mu:194 */
 function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   const { config, state } = x
   state.listed = x.wrote(
     26,
     reuses ? merge(state.listed, mapOf<NodeId, string>([[3, 'z']])) : dropKeys(state.listed, setOf<NodeId>([3])),
   )
-  state.version = x.wrote(27, int(state.version + 1, '194:16'))
+  state.version = x.wrote(27, int(state.version + 1, '196:16'))
   x.emit(Relisted$({
     kind: 'Relisted',
     listing: Listing$({ dynamic: config.dynamic, version: state.version, ids: keysOf(state.listed) }),
@@ -545,12 +554,19 @@ function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:198 */
+/** spec/cluster/models/life-cycle.mu:200 */
+function onListStoredName(x: InstallationWork): void {
+  const { state } = x
+  state.listed = x.wrote(28, put(state.listed, 3, 'y'))
+  describe(x)
+}
+
+/** spec/cluster/models/life-cycle.mu:204 */
 function onStopNode(x: InstallationWork): void {
   x.emit(Ask$({ kind: 'Ask', id: 2, order: Retire$({ kind: 'Retire' }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:199 */
+/** spec/cluster/models/life-cycle.mu:205 */
 function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): void {
   x.emit(SupplyCib$({ kind: 'SupplyCib', cluster: exported(export2) }))
   x.emit(Ask$({
@@ -560,22 +576,22 @@ function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): voi
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:204 */
+/** spec/cluster/models/life-cycle.mu:210 */
 function onView(x: InstallationWork, { members }: View): void {
   const { state } = x
-  state.view = x.wrote(28, members)
-  state.silent = x.wrote(29, members)
-  state.targets = x.wrote(30, emptyMap<NodeId, string>())
+  state.view = x.wrote(29, members)
+  state.silent = x.wrote(30, members)
+  state.targets = x.wrote(31, emptyMap<NodeId, string>())
   x.cancel(fences)
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:211 */
+/** spec/cluster/models/life-cycle.mu:217 */
 function onAnnounce(x: InstallationWork, { word: msg }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:212 */
+/** spec/cluster/models/life-cycle.mu:218 */
 function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -583,10 +599,10 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(31, Math.max(state.highest, int(seq + 1, '216:33')))
-    state.silent = x.wrote(32, without(state.silent, setOf<NodeId>([from2])))
-    if (!x.asked(33, size(state.silent) === 0)) return x.refuse(33) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '219:30'), seq: state.highest })
+    state.highest = x.wrote(32, Math.max(state.highest, int(seq + 1, '222:33')))
+    state.silent = x.wrote(33, without(state.silent, setOf<NodeId>([from2])))
+    if (!x.asked(34, size(state.silent) === 0)) return x.refuse(34) // some members have not proposed a number yet
+    const ring = Ring$({ rep: min(state.view, '225:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -600,11 +616,11 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:226 */
+/** spec/cluster/models/life-cycle.mu:232 */
 function onRun(x: InstallationWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(34, job.task !== taskMonitor)) {
-    state.active = x.wrote(35, job.task === taskStart)
+  if (x.asked(35, job.task !== taskMonitor)) {
+    state.active = x.wrote(36, job.task === taskStart)
     x.emit(MachineRuns$({ kind: 'MachineRuns', name: state.name, active: state.active }))
   }
   x.emit(Ended$({
@@ -619,24 +635,24 @@ function onRun(x: InstallationWork, { job }: Run): void {
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:240 */
+/** spec/cluster/models/life-cycle.mu:246 */
 function onFencingWanted(x: InstallationWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.targets = x.wrote(36, put(state.targets, node, request.name))
+  state.targets = x.wrote(37, put(state.targets, node, request.name))
   x.arm(fences, 5000)
 }
 
-/** spec/cluster/models/life-cycle.mu:244 */
+/** spec/cluster/models/life-cycle.mu:250 */
 function onFences(x: InstallationWork): void {
   const { state } = x
   for (const [node, target] of pairs(state.targets)) {
     x.emit(MachineFenced$({ kind: 'MachineFenced', name: target, node }))
     x.emit(FencingOver$({ kind: 'FencingOver', node, action: 'reboot', done: true, succeeded: emptySet<Call>() }))
   }
-  state.targets = x.wrote(37, emptyMap<NodeId, string>())
+  state.targets = x.wrote(38, emptyMap<NodeId, string>())
 }
 
-/** spec/cluster/models/life-cycle.mu:150 */
+/** spec/cluster/models/life-cycle.mu:152 */
 function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   const { self, state } = x
   if (x.asked(0, among<Overhaul>(overhaul, 'Renamed', 'Replaced'))) {
@@ -654,7 +670,7 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
     state.key = x.wrote(9, 'new key')
   }
   if (x.asked(10, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
-    state.highest = x.wrote(11, int(state.highest + 2, '160:18'))
+    state.highest = x.wrote(11, int(state.highest + 2, '162:18'))
     state.disk = x.wrote(12, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
     state.diskHome = x.wrote(
       13,
@@ -669,7 +685,7 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:178 */
+/** spec/cluster/models/life-cycle.mu:180 */
 function describe(x: InstallationWork): void {
   const { config, state } = x
   const names = mapValues(
@@ -707,44 +723,45 @@ const settingsOfInstallation: Settings<InstallationConfig> = {
 }
 
 const sitesOfInstallation: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 151, column: 8, text: 'overhaul in { Renamed, Replaced }' },
-  /* 1 */ { kind: 'assign', file, line: 152, column: 7, text: 'name := "z"', field: 'name' },
-  /* 2 */ { kind: 'assign', file, line: 153, column: 7, text: 'listed[self] := name', field: 'listed' },
-  /* 3 */ { kind: 'assign', file, line: 154, column: 7, text: 'version := 1', field: 'version' },
-  /* 4 */ { kind: 'if', file, line: 156, column: 8, text: 'overhaul == Misnamed' },
-  /* 5 */ { kind: 'assign', file, line: 156, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
-  /* 6 */ { kind: 'if', file, line: 157, column: 8, text: 'overhaul == EarlierFolder' },
-  /* 7 */ { kind: 'assign', file, line: 157, column: 36, text: 'diskHome := None', field: 'diskHome' },
-  /* 8 */ { kind: 'if', file, line: 158, column: 8, text: 'overhaul == Rekeyed' },
-  /* 9 */ { kind: 'assign', file, line: 158, column: 30, text: 'key := "new key"', field: 'key' },
-  /* 10 */ { kind: 'if', file, line: 159, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
-  /* 11 */ { kind: 'assign', file, line: 160, column: 7, text: 'highest := highest + 2', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 161, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
-  /* 13 */ { kind: 'assign', file, line: 162, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
-  /* 14 */ { kind: 'if', file, line: 164, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
-  /* 15 */ { kind: 'assign', file, line: 165, column: 7, text: 'disk := None', field: 'disk' },
-  /* 16 */ { kind: 'assign', file, line: 166, column: 7, text: 'diskHome := None', field: 'diskHome' },
-  /* 17 */ { kind: 'assign', file, line: 167, column: 7, text: 'diskNames := {}', field: 'diskNames' },
-  /* 18 */ { kind: 'assign', file, line: 168, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
-  /* 19 */ { kind: 'assign', file, line: 140, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
-  /* 20 */ { kind: 'assign', file, line: 144, column: 5, text: 'planned := None', field: 'planned' },
-  /* 21 */ { kind: 'if', file, line: 148, column: 8, text: 'diskNames != {}' },
-  /* 22 */ { kind: 'if', file, line: 172, column: 8, text: 'not config.full' },
-  /* 23 */ { kind: 'assign', file, line: 172, column: 26, text: 'disk := Some(stored)', field: 'disk' },
-  /* 24 */ { kind: 'assign', file, line: 174, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
-  /* 25 */ { kind: 'assign', file, line: 175, column: 28, text: 'diskNames := kept', field: 'diskNames' },
-  /* 26 */ { kind: 'assign', file, line: 193, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
-  /* 27 */ { kind: 'assign', file, line: 194, column: 5, text: 'version := version + 1', field: 'version' },
-  /* 28 */ { kind: 'assign', file, line: 205, column: 5, text: 'view := members', field: 'view' },
-  /* 29 */ { kind: 'assign', file, line: 206, column: 5, text: 'silent := members', field: 'silent' },
-  /* 30 */ { kind: 'assign', file, line: 207, column: 5, text: 'targets := {}', field: 'targets' },
-  /* 31 */ { kind: 'assign', file, line: 216, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 32 */ { kind: 'assign', file, line: 217, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 33 */ { kind: 'when', file, line: 218, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 34 */ { kind: 'if', file, line: 227, column: 8, text: 'job.task != taskMonitor' },
-  /* 35 */ { kind: 'assign', file, line: 228, column: 7, text: 'active := job.task == taskStart', field: 'active' },
-  /* 36 */ { kind: 'assign', file, line: 241, column: 5, text: 'targets[node] := request.name', field: 'targets' },
-  /* 37 */ { kind: 'assign', file, line: 249, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 0 */ { kind: 'if', file, line: 153, column: 8, text: 'overhaul in { Renamed, Replaced }' },
+  /* 1 */ { kind: 'assign', file, line: 154, column: 7, text: 'name := "z"', field: 'name' },
+  /* 2 */ { kind: 'assign', file, line: 155, column: 7, text: 'listed[self] := name', field: 'listed' },
+  /* 3 */ { kind: 'assign', file, line: 156, column: 7, text: 'version := 1', field: 'version' },
+  /* 4 */ { kind: 'if', file, line: 158, column: 8, text: 'overhaul == Misnamed' },
+  /* 5 */ { kind: 'assign', file, line: 158, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
+  /* 6 */ { kind: 'if', file, line: 159, column: 8, text: 'overhaul == EarlierFolder' },
+  /* 7 */ { kind: 'assign', file, line: 159, column: 36, text: 'diskHome := None', field: 'diskHome' },
+  /* 8 */ { kind: 'if', file, line: 160, column: 8, text: 'overhaul == Rekeyed' },
+  /* 9 */ { kind: 'assign', file, line: 160, column: 30, text: 'key := "new key"', field: 'key' },
+  /* 10 */ { kind: 'if', file, line: 161, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
+  /* 11 */ { kind: 'assign', file, line: 162, column: 7, text: 'highest := highest + 2', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 163, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
+  /* 13 */ { kind: 'assign', file, line: 164, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
+  /* 14 */ { kind: 'if', file, line: 166, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
+  /* 15 */ { kind: 'assign', file, line: 167, column: 7, text: 'disk := None', field: 'disk' },
+  /* 16 */ { kind: 'assign', file, line: 168, column: 7, text: 'diskHome := None', field: 'diskHome' },
+  /* 17 */ { kind: 'assign', file, line: 169, column: 7, text: 'diskNames := {}', field: 'diskNames' },
+  /* 18 */ { kind: 'assign', file, line: 170, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
+  /* 19 */ { kind: 'assign', file, line: 142, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
+  /* 20 */ { kind: 'assign', file, line: 146, column: 5, text: 'planned := None', field: 'planned' },
+  /* 21 */ { kind: 'if', file, line: 150, column: 8, text: 'diskNames != {}' },
+  /* 22 */ { kind: 'if', file, line: 174, column: 8, text: 'not config.full' },
+  /* 23 */ { kind: 'assign', file, line: 174, column: 26, text: 'disk := Some(stored)', field: 'disk' },
+  /* 24 */ { kind: 'assign', file, line: 176, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
+  /* 25 */ { kind: 'assign', file, line: 177, column: 28, text: 'diskNames := kept', field: 'diskNames' },
+  /* 26 */ { kind: 'assign', file, line: 195, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
+  /* 27 */ { kind: 'assign', file, line: 196, column: 5, text: 'version := version + 1', field: 'version' },
+  /* 28 */ { kind: 'assign', file, line: 201, column: 5, text: 'listed[3] := "y"', field: 'listed' },
+  /* 29 */ { kind: 'assign', file, line: 211, column: 5, text: 'view := members', field: 'view' },
+  /* 30 */ { kind: 'assign', file, line: 212, column: 5, text: 'silent := members', field: 'silent' },
+  /* 31 */ { kind: 'assign', file, line: 213, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 32 */ { kind: 'assign', file, line: 222, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 33 */ { kind: 'assign', file, line: 223, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 34 */ { kind: 'when', file, line: 224, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 35 */ { kind: 'if', file, line: 233, column: 8, text: 'job.task != taskMonitor' },
+  /* 36 */ { kind: 'assign', file, line: 234, column: 7, text: 'active := job.task == taskStart', field: 'active' },
+  /* 37 */ { kind: 'assign', file, line: 247, column: 5, text: 'targets[node] := request.name', field: 'targets' },
+  /* 38 */ { kind: 'assign', file, line: 255, column: 5, text: 'targets := {}', field: 'targets' },
 ]
 
 const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
@@ -771,7 +788,7 @@ const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
 
 /**
  * A machine with its files, its state folder, its agent and its end of the ring. A crash leaves its resource running.
- * (spec/cluster/models/life-cycle.mu:111)
+ * (spec/cluster/models/life-cycle.mu:113)
  */
 export const Installation: Machine<InstallationConfig, InstallationState, {
   hears: Prepare
@@ -781,6 +798,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     | FirstCib
     | Synchronized
     | ReloadFile
+    | ListStoredName
     | StopNode
     | LoadExport
     | View
@@ -810,7 +828,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
   kind: 'machine',
   name: 'Installation',
   module: 'cluster/models/life-cycle',
-  hash: '4090f7ec40026e251d0ac92d0efa12fe865870416a0a97a8ac555addff5a9db0',
+  hash: '34bded293f64b185b6a1f07a11fb76e810b8228f4e1cae18f4f1999a074abf0b',
   config: settingsOfInstallation.fields,
   phases: [],
   state: rulesOfInstallation.state,
@@ -824,6 +842,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
     FirstCibShape,
     SynchronizedShape,
     ReloadFileShape,
+    ListStoredNameShape,
     StopNodeShape,
     LoadExportShape,
     ViewShape,
@@ -911,14 +930,14 @@ function reactOfMachines(name: string): Reaction<MachinesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:263 */
+/** spec/cluster/models/life-cycle.mu:269 */
 function onMachineBooted(x: MachinesWork, { name: name2, formerly }: MachineBooted, node: NodeId): void {
   const { state } = x
   state.booted = x.wrote(0, put(state.booted, node, name2))
   state.running = x.wrote(1, without(state.running, setOf<string>([formerly])))
 }
 
-/** spec/cluster/models/life-cycle.mu:267 */
+/** spec/cluster/models/life-cycle.mu:273 */
 function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, node: NodeId): void {
   const { state } = x
   state.running = x.wrote(
@@ -928,33 +947,33 @@ function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, no
   x.assert(3, 'once', size(state.running) <= 1)
 }
 
-/** spec/cluster/models/life-cycle.mu:271 */
+/** spec/cluster/models/life-cycle.mu:277 */
 function onMachineFenced(x: MachinesWork, { name: name2, node: target }: MachineFenced, node: NodeId): void {
   const { state } = x
   x.assert(
     4,
     'fencesThatMachine',
     has(state.serving, target)
-      ? name2 === valueAt(state.serving, target, '272:65')
-      : among<string>(name2, valueAt(machines, target, '272:96'), 'z'),
+      ? name2 === valueAt(state.serving, target, '278:65')
+      : among<string>(name2, valueAt(machines, target, '278:96'), 'z'),
   )
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
 
-/** spec/cluster/models/life-cycle.mu:275 */
+/** spec/cluster/models/life-cycle.mu:281 */
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
-  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '277:22')))
+  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '283:22')))
   x.assert(
     8,
     'oneNodeEach',
-    itemAt(cluster.cib.nodes, host, '278:25').name === valueAt(state.booted, node, '278:57') &&
+    itemAt(cluster.cib.nodes, host, '284:25').name === valueAt(state.booted, node, '284:57') &&
       size(cluster.cib.nodes) === size(cluster.hosts),
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:280 */
+/** spec/cluster/models/life-cycle.mu:286 */
 function onTurnedAway(x: MachinesWork, node: NodeId): void {
   const { state } = x
   state.turnedAway = x.wrote(9, true)
@@ -967,16 +986,16 @@ const settingsOfMachines: Settings<MachinesConfig> = {
 }
 
 const sitesOfMachines: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 264, column: 5, text: 'booted[node] := name', field: 'booted' },
-  /* 1 */ { kind: 'assign', file, line: 265, column: 5, text: 'running := running - { formerly }', field: 'running' },
-  /* 2 */ { kind: 'assign', file, line: 268, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
-  /* 3 */ { kind: 'assert', file, line: 269, column: 18, text: 'size(running) <= 1' },
-  /* 4 */ { kind: 'assert', file, line: 272, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
-  /* 5 */ { kind: 'assign', file, line: 273, column: 5, text: 'running := running - { name }', field: 'running' },
-  /* 6 */ { kind: 'when', file, line: 276, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 7 */ { kind: 'assign', file, line: 277, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
-  /* 8 */ { kind: 'assert', file, line: 278, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
-  /* 9 */ { kind: 'assign', file, line: 280, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
+  /* 0 */ { kind: 'assign', file, line: 270, column: 5, text: 'booted[node] := name', field: 'booted' },
+  /* 1 */ { kind: 'assign', file, line: 271, column: 5, text: 'running := running - { formerly }', field: 'running' },
+  /* 2 */ { kind: 'assign', file, line: 274, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
+  /* 3 */ { kind: 'assert', file, line: 275, column: 18, text: 'size(running) <= 1' },
+  /* 4 */ { kind: 'assert', file, line: 278, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
+  /* 5 */ { kind: 'assign', file, line: 279, column: 5, text: 'running := running - { name }', field: 'running' },
+  /* 6 */ { kind: 'when', file, line: 282, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 7 */ { kind: 'assign', file, line: 283, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
+  /* 8 */ { kind: 'assert', file, line: 284, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
+  /* 9 */ { kind: 'assign', file, line: 286, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
 ]
 
 const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
@@ -991,12 +1010,12 @@ const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
   draft: (before, write) => produce<MachinesState, Open<MachinesState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:255 */
+/** spec/cluster/models/life-cycle.mu:261 */
 export const Machines: Machine<MachinesConfig, MachinesState> = {
   kind: 'monitor',
   name: 'Machines',
   module: 'cluster/models/life-cycle',
-  hash: 'a84f13deef80f0415fb759ff5a573f0187ef7adfc839c83c03ff71f4394bede9',
+  hash: '2c8dd2a465574434e099d956ae9d5ea918928bbca00dbb5bf6ad9b896ed77817',
   config: settingsOfMachines.fields,
   phases: [],
   state: rulesOfMachines.state,
@@ -1045,7 +1064,7 @@ function reactOfFolders(name: string): Reaction<FoldersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:284 */
+/** spec/cluster/models/life-cycle.mu:290 */
 function onPlannedOfFolders(x: FoldersWork, { cluster }: Planned, node: NodeId): void {
   if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
   x.assert(1, 'ownCibOnly', cluster.source !== 'staging')
@@ -1059,9 +1078,9 @@ const settingsOfFolders: Settings<FoldersConfig> = {
 }
 
 const sitesOfFolders: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 285, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 286, column: 24, text: 'cluster.source != "staging"' },
-  /* 2 */ { kind: 'assert', file, line: 287, column: 29, text: 'cluster.source != "first"' },
+  /* 0 */ { kind: 'when', file, line: 291, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 292, column: 24, text: 'cluster.source != "staging"' },
+  /* 2 */ { kind: 'assert', file, line: 293, column: 29, text: 'cluster.source != "first"' },
 ]
 
 const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
@@ -1071,12 +1090,12 @@ const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
   draft: (before, write) => produce<FoldersState, Open<FoldersState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:283 */
+/** spec/cluster/models/life-cycle.mu:289 */
 export const Folders: Machine<FoldersConfig, FoldersState> = {
   kind: 'monitor',
   name: 'Folders',
   module: 'cluster/models/life-cycle',
-  hash: 'e098654bcd15bb6ffd9e42ee0c8260e1c006b9793a61d7ceced1911182c53e59',
+  hash: 'f70580f611b5e0ac6a9e7dba4e2eb99fcdc0a0d593cc76d5dd37a7160ef0ed8f',
   config: settingsOfFolders.fields,
   phases: [],
   state: rulesOfFolders.state,
@@ -1125,12 +1144,12 @@ function reactOfSupplied(name: string): Reaction<SuppliedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:416 */
+/** spec/cluster/models/life-cycle.mu:422 */
 function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId): void {
   x.assert(
     0,
     'keepsListed',
-    itemAt(stored.current.lineage, 0, '417:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+    itemAt(stored.current.lineage, 0, '423:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
   )
 }
 
@@ -1141,7 +1160,7 @@ const settingsOfSupplied: Settings<SuppliedConfig> = {
 }
 
 const sitesOfSupplied: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 417, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+  /* 0 */ { kind: 'assert', file, line: 423, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
 ]
 
 const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
@@ -1151,12 +1170,12 @@ const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
   draft: (before, write) => produce<SuppliedState, Open<SuppliedState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:415 */
+/** spec/cluster/models/life-cycle.mu:421 */
 export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
   kind: 'monitor',
   name: 'Supplied',
   module: 'cluster/models/life-cycle',
-  hash: '9df67ee7d216fc5f74431c2bc9129916b4799bb75836924a4d79971c02b76b91',
+  hash: '6c9c77736e8a9ed59dde9c515d6df2f07d4e39f1132abce3bbfdeaf9d5552eeb',
   config: settingsOfSupplied.fields,
   phases: [],
   state: rulesOfSupplied.state,
@@ -1171,98 +1190,4 @@ export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
   initial: (context, kept) => firstState(rulesOfSupplied, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfSupplied, context, state, input, watch),
   quick: quickStep(rulesOfSupplied, copyOfSupplied),
-}
-
-export interface StoredNamesConfig {}
-
-export interface StoredNamesState {
-  readonly fenced: boolean
-  readonly armed: SortedSet<Named>
-}
-
-type StoredNamesGiven = Given<StoredNamesConfig>
-type StoredNamesReading = Reading<StoredNamesConfig, StoredNamesState>
-type StoredNamesWork = Work<StoredNamesConfig, StoredNamesState>
-
-/** The state before `start`. */
-function freshOfStoredNames(): StoredNamesState {
-  return {
-    fenced: false,
-    armed: emptySet(),
-  }
-}
-
-/** A state to write to. */
-function copyOfStoredNames(state: StoredNamesState): Open<StoredNamesState> {
-  return {
-    fenced: state.fenced,
-    armed: state.armed,
-  }
-}
-
-/** Which handler takes an input of this name, or why none does. */
-function reactOfStoredNames(name: string): Reaction<StoredNamesWork> {
-  return match<string, Reaction<StoredNamesWork>>(name)
-    .with('start', () => () => {})
-    .with('Planned', () => (x, { body, at }) => onPlannedOfStoredNames(x, body as Planned, at))
-    .with('MachineFenced', () => (x, { body, at }) => onMachineFencedOfStoredNames(x, body as MachineFenced, at))
-    .otherwise(() => ignoring('not handled here'))
-}
-
-/** spec/cluster/models/life-cycle.mu:470 */
-function onPlannedOfStoredNames(x: StoredNamesWork, { cluster }: Planned, node: NodeId): void {
-  if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
-  x.assert(1, 'keepsStoredName', itemAt(cluster.cib.nodes, valueAt(cluster.hosts, 3, '472:47'), '472:29').name === 'y')
-}
-
-/** spec/cluster/models/life-cycle.mu:474 */
-function onMachineFencedOfStoredNames(x: StoredNamesWork, { name: name2 }: MachineFenced, node: NodeId): void {
-  const { state } = x
-  state.fenced = x.wrote(2, state.fenced || name2 === 'y')
-}
-
-const settingsOfStoredNames: Settings<StoredNamesConfig> = {
-  fields: [],
-  defaults: {},
-  requires: [],
-}
-
-const sitesOfStoredNames: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 471, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 472, column: 29, text: 'cluster.cib.nodes[cluster.hosts[3]].name == "y"' },
-  /* 2 */ { kind: 'assign', file, line: 474, column: 36, text: 'fenced := fenced or name == "y"', field: 'fenced' },
-]
-
-const rulesOfStoredNames: Rules<StoredNamesConfig, StoredNamesState> = {
-  state: [
-    { name: 'fenced', shape: { kind: 'bool' }, durable: false },
-  ],
-  fresh: freshOfStoredNames,
-  react: reactOfStoredNames,
-  draft: (before, write) => produce<StoredNamesState, Open<StoredNamesState>>(before, write),
-}
-
-/**
- * Constraints and fence devices know node 3 as `y`, as in the CIB of release 0.4.2, whereas the nodelist calls it `c`.
- * (spec/cluster/models/life-cycle.mu:466)
- */
-export const StoredNames: Machine<StoredNamesConfig, StoredNamesState> = {
-  kind: 'monitor',
-  name: 'StoredNames',
-  module: 'cluster/models/life-cycle',
-  hash: '2923d506e64280d6dd0797374865f94ecdf374057ca0df579a5cc47205d45587',
-  config: settingsOfStoredNames.fields,
-  phases: [],
-  state: rulesOfStoredNames.state,
-  timers: [],
-  receives: [],
-  hears: [PlannedShape, MachineFencedShape],
-  sends: [],
-  emits: [],
-  sites: sitesOfStoredNames,
-  rules: rulesOfStoredNames,
-  configure: (self, given) => configure(settingsOfStoredNames, self, given),
-  initial: (context, kept) => firstState(rulesOfStoredNames, context, kept),
-  step: (context, state, input, watch) => takeStep(rulesOfStoredNames, context, state, input, watch),
-  quick: quickStep(rulesOfStoredNames, copyOfStoredNames),
 }
