@@ -40,7 +40,7 @@ const disconnected =
   /D-Bus connection|connect to (?:\w+ scope )?bus|Connection (?:reset|refused|timed out)|disconnected|not connected|Broken pipe|(?:receive a|No) reply|wait for response|org\.freedesktop\.systemd1/i
 
 /**
- * Repeats a call that has lost its connection, as during `systemctl daemon-reexec`, for as long as the action has time. The job goes on
+ * Repeats a call that has lost its connection, as during `systemctl daemon-reexec`, for as long as the action has time. The job continues
  * meanwhile, and a repeated start or stop joins it.
  */
 async function persisting(args: readonly string[], paths: AgentPaths, control: RunControl): Promise<Outcome> {
