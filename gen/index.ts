@@ -43,6 +43,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   GateExaminer: () => import('./cluster/models/gate-rules.ts').then(one => one.GateExaminer),
   Refusals: () => import('./cluster/models/gate.ts').then(one => one.Refusals),
   Misleader: () => import('./cluster/models/gate.ts').then(one => one.Misleader),
+  StoredNames: () => import('./cluster/models/kept-names.ts').then(one => one.StoredNames),
   SurvivingAgent: () => import('./cluster/models/late-consent.ts').then(one => one.SurvivingAgent),
   NumberedRings: () => import('./cluster/models/late-consent.ts').then(one => one.NumberedRings),
   FreshConsent: () => import('./cluster/models/late-consent.ts').then(one => one.FreshConsent),

@@ -74,7 +74,19 @@ import {
 } from '../cluster/cleanup.ts'
 import { type RefusedAction, RefusedActionShape } from '../cluster/controller/activation.ts'
 import type { PlanOutcome } from '../cluster/controller/failed-plans.ts'
-import { type DigestedStep, digestOfPlan } from '../cluster/controller/plan-digests.ts'
+import {
+  type AbandonPlan,
+  AbandonPlanShape,
+  type DelayedPlan,
+  DelayedPlanShape,
+  type PlanArrived,
+  PlanArrivedShape,
+  type PlanDelayed,
+  PlanDelayedShape,
+  longestPlanWait,
+  longestTicketWait,
+} from '../cluster/controller/overdue-plans.ts'
+import { type DigestedStep, digestOfPlan, renewalDelay } from '../cluster/controller/plan-digests.ts'
 import { deletionsBetween, stillDeleted, unfinished, withDeletions } from '../cluster/deletions.ts'
 import { hasFailureAt, withFailuresRedated } from '../cluster/failure-dates.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
@@ -140,6 +152,14 @@ import {
 } from '../cluster/gate/roles.ts'
 import { type RolesDropped, RolesDroppedShape, holdersOfTicket, unprovenHolders } from '../cluster/gate/unproven.ts'
 import { isMonitorEntry, lastAction, mayRun } from '../cluster/history-entries.ts'
+import {
+  type GrantInDoubt,
+  GrantInDoubtShape,
+  type LeaseExpired,
+  LeaseExpiredShape,
+  type WatchGrants,
+  WatchGrantsShape,
+} from '../cluster/leases.ts'
 import {
   type AllKnowSatellites,
   AllKnowSatellitesShape,
@@ -312,7 +332,7 @@ import {
   withNodeHistory,
 } from '../cluster/peers.ts'
 import { type PlanInput, type TransitionPlan, planTransition } from '../cluster/planner.ts'
-import { barredWithoutPlan, fallbackSteps } from '../cluster/planner/fallback.ts'
+import { barredWithoutPlan, fallbackSteps, isVacating } from '../cluster/planner/fallback.ts'
 import { isHeldByDeleted } from '../cluster/planner/former-order.ts'
 import { pauseOn } from '../cluster/planner/promotions.ts'
 import {
@@ -364,7 +384,14 @@ import {
   withPredecessors,
   withSuccessors,
 } from '../cluster/steps.ts'
-import { isVacated, mayHave, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
+import {
+  dependencies,
+  isVacated,
+  mayHave,
+  mayRunWithoutTicket,
+  underDeadman,
+  withoutTicket,
+} from '../cluster/ticket-loss.ts'
 import {
   deadManProtocol,
   deletionProtocol,
@@ -376,7 +403,7 @@ import {
   seniorClockProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
-import { type Cib, type Deletion, DeletionShape, type History, type Outcome } from '../policy/cib.ts'
+import { type Cib, type Deletion, DeletionShape, type History, type Outcome, type Ticket } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import {
   statusPending,
@@ -390,6 +417,7 @@ import {
 import { started, stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
+import { longestStall } from '../totem/delivery-queue.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Regular,
@@ -428,6 +456,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `deletions`: remembers how deleted resources have to be stopped.
  * - `plan-digests`: verifies that all members have the same plan.
  * - `failed-plans`: survives an error in the planner.
+ * - `overdue-plans`: abandons a plan for which a lost ticket cannot wait.
  * - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
  * - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
  * - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
@@ -464,11 +493,11 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  */
 
 const file = 'spec/cluster/controller.mu'
-const { $attempt, delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
+const { $attempt, delay, int, itemAt, max, maxOf, min, replaceAt, round, unmatched, valueAt } = partialOps(file)
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:75)
+ * (spec/cluster/controller.mu:76)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -479,6 +508,10 @@ const escalation$ = maker<Named>('kind')
 const nextReading$ = maker<Named>('kind')
 const promotionPause$ = maker<Named>('kind')
 const ringRenewal$ = maker<Named>('kind')
+const ticketWait$ = maker<Named>('kind')
+const planWait$ = maker<Named>('kind')
+const urgency$ = maker<Named>('kind')
+const planPause$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
@@ -501,6 +534,8 @@ const Drain$ = maker<Drain>('kind')
 const TimeReached$ = maker<CibWord>('kind', 'ring', 'reading')
 const PromotionDue$ = maker<CibWord>('kind')
 const RenewRing$ = maker<RenewRing>('kind')
+const WatchGrants$ = maker<WatchGrants>('kind')
+const CanPlan$ = maker<CibWord>('kind', 'ring', 'able')
 const Report$ = maker<Report>(
   'quorate',
   'fresh',
@@ -550,8 +585,8 @@ const PlanDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
 const Computed$ = maker<PlanOutcome>('kind', 'plan')
 const PlanFailed$ = maker<PlanFailed>('kind', 'error')
-const CanPlan$ = maker<CibWord>('kind', 'ring', 'able')
 const FallbackBegun$ = maker<FallbackBegun>('kind', 'fenced')
+const AbandonPlan$ = maker<AbandonPlan>('kind')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
@@ -771,6 +806,11 @@ export interface ControllerState {
   readonly planFailed: boolean
   /** The members that have reported on this ring that they cannot plan. */
   readonly unableToPlan: SortedSet<NodeId>
+  /**
+   * The steps are the fallback's. Like the probes for a migration, they belong to no graph, but they settle no doubt.
+   */
+  readonly followsFallback: boolean
+  readonly delayedPlan: DelayedPlan
   readonly armed: SortedSet<Named>
 }
 
@@ -791,8 +831,19 @@ const nextReading: Named = nextReading$({ kind: 'nextReading' })
 
 const promotionPause: Named = promotionPause$({ kind: 'promotionPause' })
 
-/** Limits the rate of new rings if the difference persists. */
 const ringRenewal: Named = ringRenewal$({ kind: 'ringRenewal' })
+
+const ticketWait: Named = ticketWait$({ kind: 'ticketWait' })
+
+const planWait: Named = planWait$({ kind: 'planWait' })
+
+/**
+ * Runs from an urgent plan until the ticket is vacated. Further urgent plans in that time get no new `ticketWait`.
+ */
+const urgency: Named = urgency$({ kind: 'urgency' })
+
+/** No plan is tried in this time after an abandoned one, so that the queue empties. */
+const planPause: Named = planPause$({ kind: 'planPause' })
 
 /** The state before `start`. */
 function fresh({ config, self }: ControllerGiven): ControllerState {
@@ -861,6 +912,8 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     dissenter: null,
     planFailed: false,
     unableToPlan: emptySet<NodeId>(),
+    followsFallback: false,
+    delayedPlan: 'NoDelayedPlan',
     armed: emptySet(),
   }
 }
@@ -932,6 +985,8 @@ function copy(state: ControllerState): Open<ControllerState> {
     dissenter: state.dissenter,
     planFailed: state.planFailed,
     unableToPlan: state.unableToPlan,
+    followsFallback: state.followsFallback,
+    delayedPlan: state.delayedPlan,
     armed: state.armed,
   }
 }
@@ -1060,6 +1115,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.dissenter = first.dissenter
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.followsFallback, first.followsFallback)) {
+    state.followsFallback = first.followsFallback
+    settled = true
+  }
   return settled
 }
 
@@ -1151,27 +1210,35 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('promotionPause', () => x => onPromotionPause(x))
     .with('ActiveSinceBoot', () => (x, { body }) => onActiveSinceBoot(x, body as ActiveSinceBoot))
     .with('ringRenewal', () => x => onRingRenewal(x))
+    .with('PlanDelayed', () => (x, { body }) => onPlanDelayed(x, body as PlanDelayed))
+    .with('PlanArrived', () => x => onPlanArrived(x))
+    .with('LeaseExpired', () => x => onLeaseExpired(x))
+    .with('GrantInDoubt', () => x => onGrantInDoubt(x))
+    .with('ticketWait', () => x => onTicketWait(x))
+    .with('planWait', () => x => onPlanWait(x))
+    .with('urgency', () => x => onUrgency(x))
+    .with('planPause', () => x => onPlanPause(x))
     .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:216 */
+/** spec/cluster/controller.mu:217 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:217 */
+/** spec/cluster/controller.mu:218 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(293, probes)
-  state.survived = x.wrote(294, sameBoot)
+  state.inherited = x.wrote(302, probes)
+  state.survived = x.wrote(303, sameBoot)
 }
 
-/** spec/cluster/controller.mu:221 */
+/** spec/cluster/controller.mu:222 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(295, alter(state.replica, { cluster }))
+  state.replica = x.wrote(304, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1181,16 +1248,16 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
   suspend(x)
-  state.companions = x.wrote(296, intersect(state.companions, along))
-  state.members = x.wrote(297, emptySet<NodeId>())
+  state.companions = x.wrote(305, intersect(state.companions, along))
+  state.members = x.wrote(306, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:31 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(298, installed)
-  state.members = x.wrote(299, all)
+  state.ring = x.wrote(307, installed)
+  state.members = x.wrote(308, all)
 }
 
 /**
@@ -1201,7 +1268,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    300,
+    309,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1209,7 +1276,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(301, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(310, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1217,16 +1284,16 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu:58 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(302, !established)) {
-    state.seen = x.wrote(303, emptyMap<NodeId, number>())
+  if (x.asked(311, !established)) {
+    state.seen = x.wrote(312, emptyMap<NodeId, number>())
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu:62 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(304, true)
-  state.mayHaveForgotten = x.wrote(305, true)
+  state.resetUnproven = x.wrote(313, true)
+  state.mayHaveForgotten = x.wrote(314, true)
 }
 
 /** spec/cluster/controller/status-exchange.mu:67 */
@@ -1237,9 +1304,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:149 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(306, now !== state.quorate)) return x.refuse(306) // the value is unchanged
-  state.quorate = x.wrote(307, now)
-  if (x.asked(308, has(keysOf(state.reports), self))) {
+  if (!x.asked(315, now !== state.quorate)) return x.refuse(315) // the value is unchanged
+  state.quorate = x.wrote(316, now)
+  if (x.asked(317, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -1249,9 +1316,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    309,
+    318,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:218:18'),
-  )) return x.refuse(309)
+  )) return x.refuse(318)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -1259,28 +1326,28 @@ function onEnough(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(310, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(310)
-  state.unsavedSighting = x.wrote(311, null)
-  if (!x.asked(312, state.reportAwaitsSave)) return x.refuse(312) // no report has waited for it
-  state.reportAwaitsSave = x.wrote(313, false)
+  if (!x.asked(319, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(319)
+  state.unsavedSighting = x.wrote(320, null)
+  if (!x.asked(321, state.reportAwaitsSave)) return x.refuse(321) // no report has waited for it
+  state.reportAwaitsSave = x.wrote(322, false)
   sendStatusReport(x)
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:228)
+ * (spec/cluster/controller.mu:229)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(314, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(315, put(state.reports, from2, report))
-        if (x.asked(316, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(323, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(324, put(state.reports, from2, report))
+        if (x.asked(325, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(317, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(326, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1288,66 +1355,66 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(318, same(theirs2, state.ring))) {
-        state.carried = x.wrote(319, put(state.carried, from2, carryover))
+      if (x.asked(327, same(theirs2, state.ring))) {
+        state.carried = x.wrote(328, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(320, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(321, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(329, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(330, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs4, report: report2 } = msg
-      if (x.asked(322, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(323, put(state.roleReports, from2, report2))
+      if (x.asked(331, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(332, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs5, deletions: known } = msg
-      if (x.asked(324, same(theirs5, state.ring))) {
-        state.deletions = x.wrote(325, union(state.deletions, known))
+      if (x.asked(333, same(theirs5, state.ring))) {
+        state.deletions = x.wrote(334, union(state.deletions, known))
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs6, able } = msg
-      if (x.asked(326, same(theirs6, state.ring))) {
+      if (x.asked(335, same(theirs6, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs7, resources } = msg
-      if (x.asked(327, same(theirs7, state.ring))) {
-        state.doubts = x.wrote(328, union(state.doubts, resources))
+      if (x.asked(336, same(theirs7, state.ring))) {
+        state.doubts = x.wrote(337, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(329, has(keysOf(state.reports), from2))) {
+      if (x.asked(338, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          330,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '241:53'), { quorate: now })),
+          339,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '242:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(331, has(keysOf(state.reports), from2))) {
+      if (x.asked(340, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          332,
+          341,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '242:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '243:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '243:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '244:9').own, job, ending),
             }),
           ),
         )
@@ -1356,18 +1423,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(333, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(342, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          334,
+          343,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '248:9'), {
+            alter(valueAt(state.reports, from2, '249:9'), {
               absences: put(
-                valueAt(state.reports, from2, '248:9').absences,
+                valueAt(state.reports, from2, '249:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '248:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '249:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1375,35 +1442,35 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(335, has(state.roleReports, from2) && node !== from2)) {
+        if (x.asked(344, has(state.roleReports, from2) && node !== from2)) {
           state.roleReports = x.wrote(
-            336,
+            345,
             put(
               state.roleReports,
               from2,
-              alter(valueAt(state.roleReports, from2, '250:11'), {
-                roles: dropKeys(valueAt(state.roleReports, from2, '250:38').roles, setOf<NodeId>([node])),
+              alter(valueAt(state.roleReports, from2, '251:11'), {
+                roles: dropKeys(valueAt(state.roleReports, from2, '251:38').roles, setOf<NodeId>([node])),
               }),
             ),
           )
         }
-        if (x.asked(337, from2 === self)) {
-          state.fenced = x.wrote(338, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(346, from2 === self)) {
+          state.fenced = x.wrote(347, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs8, node: node2 } = msg
-      if (x.asked(339, same(theirs8, state.ring))) {
+      if (x.asked(348, same(theirs8, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs9, fencer } = msg
-      if (x.asked(340, same(theirs9, state.ring))) {
-        if (x.asked(341, fencer === self)) {
+      if (x.asked(349, same(theirs9, state.ring))) {
+        if (x.asked(350, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1411,7 +1478,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(342, has(keysOf(state.reports), from2))) {
+      if (x.asked(351, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1430,7 +1497,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:265)
+ * (spec/cluster/controller.mu:266)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1442,29 +1509,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(343, done2)) {
+      if (x.asked(352, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(344, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(345, true)
+      if (x.asked(353, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(354, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(346, done3)) {
+      if (x.asked(355, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(347, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(348, true)
+      if (x.asked(356, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(357, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1476,10 +1543,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(349, has(keysOf(state.reports), from2))) {
+      if (x.asked(358, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          350,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '280:9'), { quorate: now })),
+          359,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '281:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1487,15 +1554,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(351, same(theirs, state.ring))) {
+      if (x.asked(360, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(352, same(theirs2, state.ring))) {
-        if (x.asked(353, fencer === self)) {
+      if (x.asked(361, same(theirs2, state.ring))) {
+        if (x.asked(362, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1503,7 +1570,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(354, has(keysOf(state.reports), from2))) {
+      if (x.asked(363, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1511,16 +1578,16 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        355,
+        364,
         size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
           isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(356, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(365, emptyMap<string, SortedSet<NodeId>>())
       }
       takeBackDates(x, now2)
       state.replica = x.wrote(
-        357,
+        366,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1529,14 +1596,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(358, same(theirs3, state.ring))) {
+      if (x.asked(367, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(359, same(theirs4, state.ring))) {
+      if (x.asked(368, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1547,7 +1614,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(360, same(theirs5, state.ring))) {
+      if (x.asked(369, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1560,8 +1627,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(361, false)
-      state.fresh = x.wrote(362, false)
+      state.waits = x.wrote(370, false)
+      state.fresh = x.wrote(371, false)
       break matched
     }
     {
@@ -1580,12 +1647,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    363,
+    372,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(363)
-  state.own = x.wrote(364, afterResult(x, state.own, job, ending))
+  )) return x.refuse(372)
+  state.own = x.wrote(373, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1595,44 +1662,44 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(365, done2 && action !== 'on')) {
-    state.fenced = x.wrote(366, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(374, done2 && action !== 'on')) {
+    state.fenced = x.wrote(375, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(367, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(376, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(368, has(state.rebooting, node) && has(state.members, node))) return x.refuse(368)
+  if (!x.asked(377, has(state.rebooting, node) && has(state.members, node))) return x.refuse(377)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(369, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(378, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(370, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(379, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:328)
+ * (spec/cluster/controller.mu:329)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(371, sendsTicks(x))) return x.refuse(371) // another member keeps the time
+  if (!x.asked(380, sendsTicks(x))) return x.refuse(380) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:332 */
+/** spec/cluster/controller.mu:333 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1652,7 +1719,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(372, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(381, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1663,7 +1730,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(373, !has(online(x), node2))) {
+      if (x.asked(382, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1675,14 +1742,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(374, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(383, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(375, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(384, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1702,47 +1769,47 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(376, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(385, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:87 */
+/** spec/cluster/controller/requests.mu:88 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(377, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(386, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    378,
+    387,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(379, state.phase === 'Acting')) {
+  if (x.asked(388, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:93 */
+/** spec/cluster/controller/requests.mu:94 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(380, !same(written, state.attributes))) return x.refuse(380) // nothing has changed
+  if (!x.asked(389, !same(written, state.attributes))) return x.refuse(389) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(381, written)
+  state.attributes = x.wrote(390, written)
   // the first transition on this ring will use them
-  if (!x.asked(382, state.phase === 'Acting')) return x.refuse(382)
+  if (!x.asked(391, state.phase === 'Acting')) return x.refuse(391)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(383, completing)
+  state.restarting = x.wrote(392, completing)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:107 */
+/** spec/cluster/controller/requests.mu:108 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   awaitTime(x, cluster.cib)
   reconfigure(x, cluster, changed)
@@ -1757,7 +1824,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    384,
+    393,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1779,9 +1846,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(385, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(394, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(386, true)
+  state.held = x.wrote(395, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1792,13 +1859,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(387, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(387)
+  if (!x.asked(396, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(396)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:62:13')
-  if (x.asked(388, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(397, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    389,
+    398,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1814,7 +1881,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      390,
+      399,
       hostOf(
         valueAt(
           state.steps,
@@ -1827,7 +1894,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(391, true)
+  state.held = x.wrote(400, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1838,11 +1905,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    392,
+    401,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    393,
+    402,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1866,19 +1933,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(394, state.held || !same(without2, state.unheard))) return x.refuse(394)
-  if (x.asked(395, !same(without2, state.unheard))) {
+  if (!x.asked(403, state.held || !same(without2, state.unheard))) return x.refuse(403)
+  if (x.asked(404, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(396, false)
-  state.unheard = x.wrote(397, without2)
+  state.held = x.wrote(405, false)
+  state.unheard = x.wrote(406, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:19 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(398, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(398) // the request is not a shutdown
+  if (!x.asked(407, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(407) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
@@ -1891,7 +1958,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(399, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(408, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1904,7 +1971,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:49)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(400, id === shutdownBarrierId)) return x.refuse(400) // the answer is for the runtime
+  if (!x.asked(409, id === shutdownBarrierId)) return x.refuse(409) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1912,7 +1979,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:77 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(401, state.phase === 'Acting')) {
+  if (x.asked(410, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1921,12 +1988,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(402, state.phase === 'Acting' && self === senior(x))) return x.refuse(402)
+  if (!x.asked(411, state.phase === 'Acting' && self === senior(x))) return x.refuse(411)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    403,
+    412,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1935,15 +2002,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(404, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(413, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    405,
+    414,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(405)
+  )) return x.refuse(414)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1974,35 +2041,110 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(406, state.phase === 'Acting')) return x.refuse(406) // a new ring gets a transition anyway
+  if (!x.asked(415, state.phase === 'Acting')) return x.refuse(415) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu:30 */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(407, size(instances) !== 0)) return x.refuse(407) // nothing was left active
+  if (!x.asked(416, size(instances) !== 0)) return x.refuse(416) // nothing was left active
   state.roles = x.wrote(
-    408,
+    417,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
 
-/** spec/cluster/controller/plan-digests.mu:48 */
+/** spec/cluster/controller/plan-digests.mu:50 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(409, state.dissenter !== null)) {
+  if (x.asked(418, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:43 */
+function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
+  const { config, state } = x
+  // some member has no fallback
+  if (!x.asked(419, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(419)
+  state.delayedPlan = x.wrote(420, 'PatientPlan')
+  const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
+  if (x.asked(421, usesTickets || afterHalt)) {
+    x.arm(
+      planWait,
+      delay(
+        Math.max(0, int(longestPlanWait - waited, 'spec/cluster/controller/overdue-plans.mu:47:60')),
+        'spec/cluster/controller/overdue-plans.mu:47:35',
+      ),
+    )
+  }
+  if (x.asked(422, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+    hurryPlan(x)
+  } else if (x.asked(423, usesTickets)) {
+    x.emit(WatchGrants$({ kind: 'WatchGrants' }))
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:55 */
+function onPlanArrived(x: ControllerWork): void {
+  const { state } = x
+  state.delayedPlan = x.wrote(424, 'NoDelayedPlan')
+  x.cancel(planWait)
+}
+
+/** spec/cluster/controller/overdue-plans.mu:60 */
+function onLeaseExpired(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(425, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+    hurryPlan(x)
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:63 */
+function onGrantInDoubt(x: ControllerWork): void {
+  hurryPlan(x)
+}
+
+/** spec/cluster/controller/overdue-plans.mu:73 */
+function onTicketWait(x: ControllerWork): void {
+  abandonUrgentPlan(x)
+}
+
+/** spec/cluster/controller/overdue-plans.mu:79 */
+function onPlanWait(x: ControllerWork): void {
+  abandonPlan(x, 'it has not ended in time')
+}
+
+/** spec/cluster/controller/overdue-plans.mu:89 */
+function onUrgency(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(426, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+    x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:90:54'))
+  }
+}
+
+/**
+ * The message changes no member's report. It makes all of them plan again at the same point of the order.
+ * (spec/cluster/controller/overdue-plans.mu:94)
+ */
+function onPlanPause(x: ControllerWork): void {
+  const { self, state } = x
+  if (x.asked(427, state.planFailed)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
+    }))
   }
 }
 
 /** spec/cluster/controller/transition.mu:33 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  if (x.asked(410, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+  if (x.asked(428, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
     reportDroppedRoles(x)
   }
-  state.ringProtocol = x.wrote(411, protocol)
+  state.ringProtocol = x.wrote(429, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:37 */
@@ -2335,7 +2477,7 @@ function reportWhenSaved(x: ControllerWork): void {
   }
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:319) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:320) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2346,8 +2488,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '320:56'), now),
-            '320:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '321:56'), now),
+            '321:5',
           ),
         }),
       }),
@@ -2387,9 +2529,8 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     noteDate(x, from2, job, ending)
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
-    const reprobe = mine.items.some(
-      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:35:52'))
-    )
+    const reprobe = !state.followsFallback &&
+      mine.items.some(id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:35:76')))
     const isKnownFailure = state.ringProtocol >= rolesProtocol &&
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
@@ -2567,22 +2708,29 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   const unusable = given(
     place(x),
     it =>
-      it !== null
-        ? $attempt<SortedSet<string>>(
-            () => barredOn($delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib).work, it),
-          ) ??
-            barredWithoutPlan(state.replica.cluster.cib, it)
-        : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
+      it !== null && has(state.armed, planPause)
+        ? barredWithoutPlan(state.replica.cluster.cib, it)
+        : it !== null
+            ? $attempt<SortedSet<string>>(
+                () => barredOn(
+                  $delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib).work,
+                  it,
+                ),
+              ) ??
+                barredWithoutPlan(state.replica.cluster.cib, it)
+            : it === null
+                ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
+                : unmatched('spec/cluster/controller/requests.mu:45:20'),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:51:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:52:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:57 */
+/** spec/cluster/controller/requests.mu:58 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
@@ -2603,7 +2751,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:71)
+ * (spec/cluster/controller/requests.mu:72)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -2614,7 +2762,7 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:81)
+ * (spec/cluster/controller/requests.mu:82)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -2630,7 +2778,7 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
- * (spec/cluster/controller/requests.mu:113)
+ * (spec/cluster/controller/requests.mu:114)
  */
 function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
   const { state } = x
@@ -2647,7 +2795,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:124:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -2655,9 +2803,9 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:126:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:126:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -2677,7 +2825,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:135)
+ * (spec/cluster/controller/requests.mu:136)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
@@ -2690,7 +2838,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:154)
+ * (spec/cluster/controller/requests.mu:155)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2707,22 +2855,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       97,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:165:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:166:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:166:36'),
-        'spec/cluster/controller/requests.mu:166:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:167:36'),
+        'spec/cluster/controller/requests.mu:167:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:168:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:169:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:167:9',
+          'spec/cluster/controller/requests.mu:168:9',
         ),
       })
     } else if (x.asked(98, has(keysOf(state.reports), n))) {
@@ -2731,10 +2879,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:172:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:172:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:173:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:173:48').own,
           ),
-          'spec/cluster/controller/requests.mu:172:9',
+          'spec/cluster/controller/requests.mu:173:9',
         ),
       })
     }
@@ -2747,7 +2895,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:177:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:178:46')] as const
           ),
         ),
       ),
@@ -3366,7 +3514,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 
 /**
  * The fallback must differ from a plan with the same steps, because the members would go on differently. A marker sees to that.
- * (spec/cluster/controller/plan-digests.mu:27)
+ * (spec/cluster/controller/plan-digests.mu:29)
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
@@ -3391,7 +3539,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   x.emit(Announce$({ kind: 'Announce', word: PlanDigest$({ kind: 'PlanDigest', ring: state.ring, digest }) }))
 }
 
-/** spec/cluster/controller/plan-digests.mu:36 */
+/** spec/cluster/controller/plan-digests.mu:38 */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
   if (!x.asked(174, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
@@ -3401,18 +3549,18 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       put(
         state.expectedDigests,
         from2,
-        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:39:37'), 1),
+        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:41:37'), 1),
       ),
     )
   } else {
     state.dissenter = x.wrote(177, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
-    x.arm(ringRenewal, 1000)
+    x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
   }
 }
 
-/** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:26) */
+/** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:30) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
   if (x.asked(178, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
@@ -3422,64 +3570,68 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   if (x.asked(180, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
+  if (x.asked(181, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(182, true)
+    return null
+  }
   const it = $attempt<PlanOutcome>(
     () => Computed$({ kind: 'Computed', plan: $delegated('cluster/planner.planTransition', planTransition, input2) }),
     { variant: 'Thrown', field: 'error' },
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(181, true)
+    state.planFailed = x.wrote(183, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(182, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(184, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(183, false)
-    if (x.asked(184, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(185, false)
+    if (x.asked(186, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
   return null
 }
 
-/** spec/cluster/controller/failed-plans.mu:46 */
+/** spec/cluster/controller/failed-plans.mu:54 */
 function reportIfUnableToPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(185, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(187, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
 }
 
-/** spec/cluster/controller/failed-plans.mu:52 */
+/** spec/cluster/controller/failed-plans.mu:60 */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    186,
+    188,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(187, state.phase === 'Acting')) {
+  if (x.asked(189, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
 
-/** spec/cluster/controller/failed-plans.mu:57 */
+/** spec/cluster/controller/failed-plans.mu:65 */
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
-  state.exposed = x.wrote(188, size(state.doubted) !== 0)
+  state.exposed = x.wrote(190, size(state.doubted) !== 0)
   state.vacant = x.wrote(
-    189,
+    191,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
-  state.routes = x.wrote(190, emptyMap<number, Route>())
-  state.lasting = x.wrote(191, emptySet<number>())
-  state.delays = x.wrote(192, emptyMap<number, number>())
-  state.nextExpiry = x.wrote(193, null)
+  state.routes = x.wrote(192, emptyMap<number, Route>())
+  state.lasting = x.wrote(193, emptySet<number>())
+  state.delays = x.wrote(194, emptyMap<number, number>())
+  state.nextExpiry = x.wrote(195, null)
   rearrange(x, List.of<Replan>())
-  state.partial = x.wrote(194, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
+  state.partial = x.wrote(196, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
   state.barred = x.wrote(
-    195,
+    197,
     given(
       place(x),
       it =>
@@ -3494,15 +3646,47 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   }))
 }
 
+/** spec/cluster/controller/overdue-plans.mu:65 */
+function hurryPlan(x: ControllerWork): void {
+  const { state } = x
+  if (!x.asked(198, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(199, 'UrgentPlan')
+  if (x.asked(200, !has(state.armed, urgency))) {
+    x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:68:29'))
+  }
+  x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:69:5'))
+  if (x.asked(201, !has(state.armed, ticketWait))) {
+    abandonUrgentPlan(x)
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:74 */
+function abandonUrgentPlan(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(202, state.delayedPlan === 'UrgentPlan')) {
+    abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:81 */
+function abandonPlan(x: ControllerWork, why: string): void {
+  const { state } = x
+  state.delayedPlan = x.wrote(203, 'NoDelayedPlan')
+  x.cancel(planWait)
+  x.arm(planPause, 10000)
+  x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
+  x.emit(AbandonPlan$({ kind: 'AbandonPlan' }))
+}
+
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
  * at the call, and is not stored. (spec/cluster/controller/transition.mu:42)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(196, true)
-  state.onlyNotified = x.wrote(197, false)
-  state.restarting = x.wrote(198, emptySet<number>())
+  state.stale = x.wrote(204, true)
+  state.onlyNotified = x.wrote(205, false)
+  state.restarting = x.wrote(206, emptySet<number>())
 }
 
 /**
@@ -3512,7 +3696,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    199,
+    207,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:50:28'),
@@ -3521,16 +3705,16 @@ function afterEvent(x: ControllerWork): void {
   )
   advance(x)
   if (x.asked(
-    200,
+    208,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(201, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(209, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(202, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(210, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3540,7 +3724,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(203, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(211, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -3552,34 +3736,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(204, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(212, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(205, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(206, state.stale)) {
+  if (!x.asked(213, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(214, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(207, !state.held)) return // satellites have yet to report
-  if (!x.asked(208, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(209, state.stale && !underWay(x))) {
+  if (!x.asked(215, !state.held)) return // satellites have yet to report
+  if (!x.asked(216, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(217, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(210, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(218, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(211, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(219, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:89:5')
     computeTransition(x)
   }
-  if (x.asked(212, state.stale)) {
-    state.due = x.wrote(213, emptySet<number>())
-    state.backlog = x.wrote(214, emptyMap<number, List<number>>())
+  if (x.asked(220, state.stale)) {
+    state.due = x.wrote(221, emptySet<number>())
+    state.backlog = x.wrote(222, emptyMap<number, List<number>>())
   }
-  if (!x.asked(215, !state.stale)) return // actions are in flight
+  if (!x.asked(223, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(216, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(224, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:97:5')
     for (const id of next.items) {
       admit(x, id)
@@ -3587,9 +3771,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(217, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(225, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(218, size(absent) >= size(state.members))) {
+    if (x.asked(226, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3617,9 +3801,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(219, emptySet<number>())
+  state.due = x.wrote(227, emptySet<number>())
   if (x.asked(
-    220,
+    228,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -3637,8 +3821,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(221, isFull(x, h))) {
-        state.backlog = x.wrote(222, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(229, isFull(x, h))) {
+        state.backlog = x.wrote(230, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3654,10 +3838,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:141:54'))
-  for (let turn = 0; x.asked(223, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(231, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:141:5')
     if (x.asked(
-      224,
+      232,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:10')) &&
         !valueAt(
           state.steps,
@@ -3670,7 +3854,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    225,
+    233,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -3682,21 +3866,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      226,
+      234,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(227, false)
+      state.onlyNotified = x.wrote(235, false)
     }
-    state.due = x.wrote(228, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(236, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      229,
+      237,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:156:39')),
     )
-    state.steps = x.wrote(230, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(238, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -3705,7 +3889,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:169)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(231, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(239, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:170:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -3741,10 +3925,10 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(232, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(233, requests)
-  if (x.asked(234, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(235, false)
+  if (!x.asked(240, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(241, requests)
+  if (x.asked(242, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(243, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -3755,13 +3939,13 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(236, planned === null)) {
+  if (x.asked(244, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(237, planned !== null)) return // a member cannot plan
+  if (!x.asked(245, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(238, planned.begins)) {
-      state.memory = x.wrote(239, input2.memory)
+    if (x.asked(246, planned.begins)) {
+      state.memory = x.wrote(247, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
       for (const s of planned.steps.values) {
@@ -3779,50 +3963,51 @@ function computeTransition(x: ControllerWork): void {
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
-  state.stale = x.wrote(240, false)
-  state.restarting = x.wrote(241, emptySet<number>())
-  state.refusals = x.wrote(242, List.of<RefusedAction>())
-  state.steps = x.wrote(243, planned)
-  state.index = x.wrote(244, indexOf(state.steps))
-  state.due = x.wrote(245, keysOf(state.steps))
-  state.backlog = x.wrote(246, emptyMap<number, List<number>>())
+  state.followsFallback = x.wrote(248, isFallback)
+  state.stale = x.wrote(249, false)
+  state.restarting = x.wrote(250, emptySet<number>())
+  state.refusals = x.wrote(251, List.of<RefusedAction>())
+  state.steps = x.wrote(252, planned)
+  state.index = x.wrote(253, indexOf(state.steps))
+  state.due = x.wrote(254, keysOf(state.steps))
+  state.backlog = x.wrote(255, emptyMap<number, List<number>>())
 }
 
-/** spec/cluster/controller/transition.mu:251 */
+/** spec/cluster/controller/transition.mu:252 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
-  state.doubted = x.wrote(247, plan.doubted)
-  state.exposed = x.wrote(248, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(249, routesOf(state.steps, work))
-  state.lasting = x.wrote(250, unabortable(state.steps, work))
+  state.doubted = x.wrote(256, plan.doubted)
+  state.exposed = x.wrote(257, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(258, routesOf(state.steps, work))
+  state.lasting = x.wrote(259, unabortable(state.steps, work))
   state.delays = x.wrote(
-    251,
+    260,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      252,
+      261,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(253, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:261:10'))) {
+    if (x.asked(262, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:262:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(254, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(263, put(state.vacant, ticket, result))
     }
-    if (x.asked(255, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:262:10') && !done2)) {
+    if (x.asked(264, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:263:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(256, plan.notifiesOnce)
-  state.locks = x.wrote(257, plan.locks)
-  if (x.asked(258, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(265, plan.notifiesOnce)
+  state.locks = x.wrote(266, plan.locks)
+  if (x.asked(267, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(259, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(268, nextExpiryIn(work))
   state.barred = x.wrote(
-    260,
+    269,
     given(
       place(x),
       it =>
@@ -3830,7 +4015,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(261, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(270, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -3843,77 +4028,77 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:306)
+ * (spec/cluster/controller/transition.mu:307)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(262, admitted)) return // the gate has refused it
+  if (!x.asked(271, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:311:45').action
-  if (x.asked(263, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(264, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:312:45').action
+  if (x.asked(272, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(273, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(265, has(state.remotes, h))) {
+  if (x.asked(274, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(266, route !== null)) {
-    state.doubted = x.wrote(267, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(275, route !== null)) {
+    state.doubted = x.wrote(276, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(268, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(277, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        269,
+        278,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:321:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:322:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(270, h === place(x))) return // another node runs it
-  state.own = x.wrote(271, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(272, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(279, h === place(x))) return // another node runs it
+  state.own = x.wrote(280, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(281, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:332)
+ * (spec/cluster/controller/transition.mu:333)
  */
 function fire(x: ControllerWork, id: number): void {
   const { self, state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:333:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:334:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:335:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:336:59'))
         : false,
   )
-  if (x.asked(273, hostOf(step) === null || unreachable)) {
+  if (x.asked(282, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(274, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(283, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      275,
+      284,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:342:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:343:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(276, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(285, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3931,8 +4116,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h3, job: job2 } = it2
       setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
       commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(277, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(278, withoutMonitor(state.own, job2))
+      if (!x.asked(286, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(287, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -3946,11 +4131,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h5, name: name3 } = it2
       const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(279, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(288, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(280, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(289, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          281,
+          290,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -3965,8 +4150,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
-      if (x.asked(282, state.exposed)) {
-        if (x.asked(283, h6 === place(x))) {
+      if (x.asked(291, state.exposed)) {
+        if (x.asked(292, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3976,23 +4161,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h7 } = it2
       state.replica = x.wrote(
-        284,
+        293,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h7,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:376:52')),
-                'spec/cluster/controller/transition.mu:376:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:377:52')),
+                'spec/cluster/controller/transition.mu:377:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(285, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(286, true)
+      if (!x.asked(294, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(295, true)
       x.emit(Departing$({
         kind: 'Departing',
         vacant: size(activeIn(state.own)) === 0 &&
@@ -4009,41 +4194,41 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:387 */
+/** spec/cluster/controller/transition.mu:388 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(287, host === place(x))) {
-    state.own = x.wrote(288, withFailuresCleared(state.own, name2))
+  if (x.asked(296, host === place(x))) {
+    state.own = x.wrote(297, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:392 */
+/** spec/cluster/controller/transition.mu:393 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(289, host === place(x))) {
-    state.own = x.wrote(290, withoutHistory(state.own, name2))
+  if (x.asked(298, host === place(x))) {
+    state.own = x.wrote(299, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:400)
+ * (spec/cluster/controller/transition.mu:401)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(291, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(300, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(292, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(301, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4056,19 +4241,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:196) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:197) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:198) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:199) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:200)
+ * (spec/cluster/controller.mu:201)
  */
 function idle(x: ControllerReading): boolean {
   const { state } = x
@@ -4082,17 +4267,17 @@ function idle(x: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:210) */
+/** The cluster properties. (spec/cluster/controller.mu:211) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:212) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:213) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:214 */
+/** spec/cluster/controller.mu:215 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
@@ -4116,9 +4301,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:317) */
+/** A host's history in the replica. (spec/cluster/controller.mu:318) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '317:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '318:58'))
 }
 
 /**
@@ -4140,15 +4325,15 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
 
 /**
  * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
- * (spec/cluster/controller/requests.mu:144)
+ * (spec/cluster/controller/requests.mu:145)
  */
 function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolean {
   const { state } = x
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:147:24'),
-    'spec/cluster/controller/requests.mu:147:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:148:24'),
+    'spec/cluster/controller/requests.mu:148:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -4286,7 +4471,7 @@ function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet
     : emptySet<NodeId>()
 }
 
-/** spec/cluster/controller/failed-plans.mu:23 */
+/** spec/cluster/controller/failed-plans.mu:27 */
 function lacksPlan({ state }: ControllerReading): boolean {
   return state.planFailed || size(state.unableToPlan) !== 0
 }
@@ -4375,23 +4560,23 @@ function planInput(x: ControllerReading): PlanInput {
 
 /**
  * A timeout that is not positive counts as that of an operation without one.
- * (spec/cluster/controller/transition.mu:284)
+ * (spec/cluster/controller/transition.mu:285)
  */
 function fencingTimeout(x: ControllerReading): number {
   const given2 = durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000))
   return given2 > 0 ? given2 : defaultOperationTimeout
 }
 
-/** spec/cluster/controller/transition.mu:289 */
+/** spec/cluster/controller/transition.mu:290 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:291:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:292:13').name,
     action,
     timeout: fencingTimeout(x),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:294:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:295:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -4403,7 +4588,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:300)
+ * (spec/cluster/controller/transition.mu:301)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -4499,7 +4684,7 @@ const sites: readonly Site[] = [
   /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 28, column: 7, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
   /* 56 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 31, column: 8, text: 'unsavedSighting != None and not ringNodesOf(replica.cluster) subset members' },
   /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 32, column: 7, text: 'reportAwaitsSave := true', field: 'reportAwaitsSave' },
-  /* 58 */ { kind: 'assign', file, line: 320, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 58 */ { kind: 'assign', file, line: 321, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
   /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 61 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
@@ -4526,25 +4711,25 @@ const sites: readonly Site[] = [
   /* 82 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 83 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'self in nodes' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 61, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 117, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 137, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 171, column: 17, text: 'n in keys(reports)' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 176, column: 8, text: 'given.hosts != before.hosts' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 177, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 8, text: 'self in nodes' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 84, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 118, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 119, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 137, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 157, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 166, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 172, column: 17, text: 'n in keys(reports)' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 177, column: 8, text: 'given.hosts != before.hosts' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 179, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 183, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
   /* 104 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -4612,247 +4797,265 @@ const sites: readonly Site[] = [
   /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 29, column: 5, text: 'replica.cluster.cib := withDeletions( replica.cluster.cib, if ringProtocol >= deletionProtocol then deletions else {} )', field: 'replica' },
   /* 169 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 36, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
   /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
-  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 67, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and not underWay()' },
-  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 211 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'aborted and not underWay()' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'aborted' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'due := {}', field: 'due' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 92, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 94, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 216 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'next != []' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 104, column: 10, text: 'size(absent) >= size(members)' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 5, text: 'due := {}', field: 'due' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 122, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 221 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 133, column: 21, text: 'isFull(h)' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 133, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 223 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 143, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 152, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 231 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 170, column: 11, text: 'unblockedLasting() != {}' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'requests == {}' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'planned == None' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'plan.begins' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 10, text: 'vacant[ticket]' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 10, text: 'vacant[ticket] and not done' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 261 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 273, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 309, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 312, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 265 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 315, column: 8, text: 'h in remotes' },
-  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 8, text: 'route != None' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 320, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 270 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 324, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 325, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 340, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 351, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 352, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 362, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 365, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 366, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 282 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 371, column: 29, text: 'exposed' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 371, column: 43, text: 'Some(h) == place()' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 376, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 378, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 379, column: 9, text: 'released := true', field: 'released' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 390, column: 8, text: 'Some(host) == place()' },
-  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 390, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 395, column: 8, text: 'Some(host) == place()' },
-  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 395, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 291 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 402, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 292 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 404, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 293 */ { kind: 'assign', file, line: 218, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 294 */ { kind: 'assign', file, line: 219, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 295 */ { kind: 'assign', file, line: 221, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 8, text: 'self in keys(reports)' },
-  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 310 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 312 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 314 */ { kind: 'where', file, line: 230, column: 41, text: 'theirs == ring and from in members' },
-  /* 315 */ { kind: 'assign', file, line: 231, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 316 */ { kind: 'if', file, line: 232, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 317 */ { kind: 'if', file, line: 233, column: 12, text: 'members subset keys(reports)' },
-  /* 318 */ { kind: 'where', file, line: 235, column: 44, text: 'theirs == ring' },
-  /* 319 */ { kind: 'assign', file, line: 235, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 320 */ { kind: 'where', file, line: 236, column: 34, text: 'theirs == ring' },
-  /* 321 */ { kind: 'assign', file, line: 236, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 322 */ { kind: 'where', file, line: 237, column: 40, text: 'theirs == ring' },
-  /* 323 */ { kind: 'assign', file, line: 237, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 324 */ { kind: 'where', file, line: 238, column: 43, text: 'theirs == ring' },
-  /* 325 */ { kind: 'assign', file, line: 238, column: 61, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 326 */ { kind: 'where', file, line: 239, column: 35, text: 'theirs == ring' },
-  /* 327 */ { kind: 'where', file, line: 240, column: 40, text: 'theirs == ring' },
-  /* 328 */ { kind: 'assign', file, line: 240, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 329 */ { kind: 'where', file, line: 241, column: 28, text: 'from in keys(reports)' },
-  /* 330 */ { kind: 'assign', file, line: 241, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 331 */ { kind: 'where', file, line: 242, column: 42, text: 'from in keys(reports)' },
-  /* 332 */ { kind: 'assign', file, line: 242, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 333 */ { kind: 'where', file, line: 247, column: 35, text: 'done and from in keys(reports)' },
-  /* 334 */ { kind: 'assign', file, line: 248, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 335 */ { kind: 'if', file, line: 249, column: 12, text: 'from in roleReports and node != from' },
-  /* 336 */ { kind: 'assign', file, line: 250, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 337 */ { kind: 'if', file, line: 252, column: 12, text: 'from == self' },
-  /* 338 */ { kind: 'assign', file, line: 252, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 339 */ { kind: 'where', file, line: 254, column: 42, text: 'theirs == ring' },
-  /* 340 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
-  /* 341 */ { kind: 'if', file, line: 255, column: 63, text: 'fencer == self' },
-  /* 342 */ { kind: 'where', file, line: 258, column: 30, text: 'from in keys(reports)' },
-  /* 343 */ { kind: 'where', file, line: 268, column: 35, text: 'done' },
-  /* 344 */ { kind: 'where', file, line: 269, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 345 */ { kind: 'assign', file, line: 270, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 346 */ { kind: 'where', file, line: 273, column: 34, text: 'done' },
-  /* 347 */ { kind: 'where', file, line: 274, column: 28, text: 'not unfencingFailed' },
-  /* 348 */ { kind: 'assign', file, line: 275, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 349 */ { kind: 'where', file, line: 279, column: 28, text: 'from in keys(reports)' },
-  /* 350 */ { kind: 'assign', file, line: 280, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 351 */ { kind: 'where', file, line: 283, column: 42, text: 'theirs == ring' },
-  /* 352 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
-  /* 353 */ { kind: 'if', file, line: 284, column: 63, text: 'fencer == self' },
-  /* 354 */ { kind: 'where', file, line: 287, column: 30, text: 'from in keys(reports)' },
-  /* 355 */ { kind: 'if', file, line: 289, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 356 */ { kind: 'assign', file, line: 291, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 357 */ { kind: 'assign', file, line: 294, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 358 */ { kind: 'where', file, line: 296, column: 42, text: 'theirs == ring' },
-  /* 359 */ { kind: 'where', file, line: 297, column: 35, text: 'theirs == ring' },
-  /* 360 */ { kind: 'where', file, line: 299, column: 40, text: 'theirs == ring' },
-  /* 361 */ { kind: 'assign', file, line: 308, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 362 */ { kind: 'assign', file, line: 309, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 363 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 364 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 365 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 366 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 368 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 371 */ { kind: 'when', file, line: 329, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 372 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 373 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
-  /* 374 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 375 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 376 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 377 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 379 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
-  /* 380 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 382 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 387 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 388 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 390 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 391 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
-  /* 396 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 399 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
-  /* 400 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 402 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 403 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 405 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 409 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
-  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 411 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 8, text: 'phase == Acting' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 69, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 70, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 71, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 72, column: 5, text: 'delays := {}', field: 'delays' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 73, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 75, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 76, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 198 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 66, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 68, column: 8, text: 'not armed(urgency)' },
+  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 70, column: 8, text: 'not armed(ticketWait)' },
+  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 67, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and not underWay()' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 219 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'aborted and not underWay()' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'aborted' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'due := {}', field: 'due' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 92, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 94, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 224 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'next != []' },
+  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 104, column: 10, text: 'size(absent) >= size(members)' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 5, text: 'due := {}', field: 'due' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 122, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 229 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 133, column: 21, text: 'isFull(h)' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 133, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 231 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 143, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 152, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 239 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 170, column: 11, text: 'unblockedLasting() != {}' },
+  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'requests == {}' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'planned == None' },
+  /* 245 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 246 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'plan.begins' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 10, text: 'vacant[ticket]' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'vacant[ticket] and not done' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 270 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'h in remotes' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'route != None' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 339, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 341, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 344, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 363, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 366, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 291 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 372, column: 29, text: 'exposed' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 372, column: 43, text: 'Some(h) == place()' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 379, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 380, column: 9, text: 'released := true', field: 'released' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 391, column: 8, text: 'Some(host) == place()' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 396, column: 8, text: 'Some(host) == place()' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 396, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 403, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 301 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 405, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 302 */ { kind: 'assign', file, line: 219, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 303 */ { kind: 'assign', file, line: 220, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 304 */ { kind: 'assign', file, line: 222, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 8, text: 'self in keys(reports)' },
+  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 218, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 323 */ { kind: 'where', file, line: 231, column: 41, text: 'theirs == ring and from in members' },
+  /* 324 */ { kind: 'assign', file, line: 232, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 325 */ { kind: 'if', file, line: 233, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 326 */ { kind: 'if', file, line: 234, column: 12, text: 'members subset keys(reports)' },
+  /* 327 */ { kind: 'where', file, line: 236, column: 44, text: 'theirs == ring' },
+  /* 328 */ { kind: 'assign', file, line: 236, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 329 */ { kind: 'where', file, line: 237, column: 34, text: 'theirs == ring' },
+  /* 330 */ { kind: 'assign', file, line: 237, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 331 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
+  /* 332 */ { kind: 'assign', file, line: 238, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 333 */ { kind: 'where', file, line: 239, column: 43, text: 'theirs == ring' },
+  /* 334 */ { kind: 'assign', file, line: 239, column: 61, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 335 */ { kind: 'where', file, line: 240, column: 35, text: 'theirs == ring' },
+  /* 336 */ { kind: 'where', file, line: 241, column: 40, text: 'theirs == ring' },
+  /* 337 */ { kind: 'assign', file, line: 241, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 338 */ { kind: 'where', file, line: 242, column: 28, text: 'from in keys(reports)' },
+  /* 339 */ { kind: 'assign', file, line: 242, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 340 */ { kind: 'where', file, line: 243, column: 42, text: 'from in keys(reports)' },
+  /* 341 */ { kind: 'assign', file, line: 243, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 342 */ { kind: 'where', file, line: 248, column: 35, text: 'done and from in keys(reports)' },
+  /* 343 */ { kind: 'assign', file, line: 249, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 344 */ { kind: 'if', file, line: 250, column: 12, text: 'from in roleReports and node != from' },
+  /* 345 */ { kind: 'assign', file, line: 251, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 346 */ { kind: 'if', file, line: 253, column: 12, text: 'from == self' },
+  /* 347 */ { kind: 'assign', file, line: 253, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 348 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
+  /* 349 */ { kind: 'where', file, line: 256, column: 42, text: 'theirs == ring' },
+  /* 350 */ { kind: 'if', file, line: 256, column: 63, text: 'fencer == self' },
+  /* 351 */ { kind: 'where', file, line: 259, column: 30, text: 'from in keys(reports)' },
+  /* 352 */ { kind: 'where', file, line: 269, column: 35, text: 'done' },
+  /* 353 */ { kind: 'where', file, line: 270, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 354 */ { kind: 'assign', file, line: 271, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 355 */ { kind: 'where', file, line: 274, column: 34, text: 'done' },
+  /* 356 */ { kind: 'where', file, line: 275, column: 28, text: 'not unfencingFailed' },
+  /* 357 */ { kind: 'assign', file, line: 276, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 358 */ { kind: 'where', file, line: 280, column: 28, text: 'from in keys(reports)' },
+  /* 359 */ { kind: 'assign', file, line: 281, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 360 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
+  /* 361 */ { kind: 'where', file, line: 285, column: 42, text: 'theirs == ring' },
+  /* 362 */ { kind: 'if', file, line: 285, column: 63, text: 'fencer == self' },
+  /* 363 */ { kind: 'where', file, line: 288, column: 30, text: 'from in keys(reports)' },
+  /* 364 */ { kind: 'if', file, line: 290, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 365 */ { kind: 'assign', file, line: 292, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 366 */ { kind: 'assign', file, line: 295, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 367 */ { kind: 'where', file, line: 297, column: 42, text: 'theirs == ring' },
+  /* 368 */ { kind: 'where', file, line: 298, column: 35, text: 'theirs == ring' },
+  /* 369 */ { kind: 'where', file, line: 300, column: 40, text: 'theirs == ring' },
+  /* 370 */ { kind: 'assign', file, line: 309, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 371 */ { kind: 'assign', file, line: 310, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 372 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 374 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 377 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 378 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 379 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 380 */ { kind: 'when', file, line: 330, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 381 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 382 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
+  /* 383 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 384 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 385 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 386 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 89, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 90, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 388 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'phase == Acting' },
+  /* 389 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 97, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 391 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 98, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 396 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 397 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 399 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
+  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 408 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
+  /* 409 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 417 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 44, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 420 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 45, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 47, column: 8, text: 'usesTickets or afterHalt' },
+  /* 422 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 48, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 423 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 15, text: 'usesTickets' },
+  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 56, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 90, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 427 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 8, text: 'planFailed' },
+  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 429 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4977,13 +5180,15 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'dissenter', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
     { name: 'planFailed', shape: { kind: 'bool' }, durable: false },
     { name: 'unableToPlan', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'followsFallback', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'delayedPlan', shape: DelayedPlanShape, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:77 */
+/** spec/cluster/controller.mu:78 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -5017,6 +5222,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Answer
     | ClockRead
     | ActiveSinceBoot
+    | PlanDelayed
+    | PlanArrived
+    | LeaseExpired
+    | GrantInDoubt
     | ProtocolAgreed,
   emits: Announce
     | Execute
@@ -5035,6 +5244,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | PlansDiffer
     | PlanFailed
     | FallbackBegun
+    | AbandonPlan
     | RemotesSettled
     | RosterIs
     | FencingNeeded
@@ -5048,13 +5258,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | TargetRuns
     | NodelistShared
     | Reappeared
-    | RenewRing,
+    | RenewRing
+    | WatchGrants,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '7a93937e7da30d18e6aa88b8783524d4e84b115b66f479c48c6dd1fb658a225f',
+  hash: '0b65786a260ab4ff5c4d6de5684edb6bf794ebb05902ef6265c6bf1b2ea342f7',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -5064,6 +5275,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     { kind: 'record', name: 'nextReading', tag: true, fields: [] },
     { kind: 'record', name: 'promotionPause', tag: true, fields: [] },
     { kind: 'record', name: 'ringRenewal', tag: true, fields: [] },
+    { kind: 'record', name: 'ticketWait', tag: true, fields: [] },
+    { kind: 'record', name: 'planWait', tag: true, fields: [] },
+    { kind: 'record', name: 'urgency', tag: true, fields: [] },
+    { kind: 'record', name: 'planPause', tag: true, fields: [] },
   ],
   receives: [],
   hears: [
@@ -5099,6 +5314,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AnswerShape,
     ClockReadShape,
     ActiveSinceBootShape,
+    PlanDelayedShape,
+    PlanArrivedShape,
+    LeaseExpiredShape,
+    GrantInDoubtShape,
     ProtocolAgreedShape,
   ],
   sends: [],
@@ -5120,6 +5339,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     PlansDifferShape,
     PlanFailedShape,
     FallbackBegunShape,
+    AbandonPlanShape,
     RemotesSettledShape,
     RosterIsShape,
     FencingNeededShape,
@@ -5134,6 +5354,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     NodelistSharedShape,
     ReappearedShape,
     RenewRingShape,
+    WatchGrantsShape,
   ],
   sites,
   rules,

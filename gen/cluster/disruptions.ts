@@ -847,7 +847,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '1d27b0c9780290147f12d2fc9fc12e4a419160c7b43a10b1ab0876948c3f83f4',
+  hash: '28c7eccbb84a5af3018d1a8c0b755fab7ec34acf086d77403073e195d8037aa5',
   config: settings.fields,
   phases: [],
   state: rules.state,

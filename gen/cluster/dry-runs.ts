@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'ab3f48c644e7b39151ecb5f462049492052d3de31fbd942c1dcb6bf3bd737c1e',
+  hash: '1e39601f568b6a388f209db0e8edf233e0976190aebe0f0046ac95490081e6ff',
   config: settings.fields,
   phases: [],
   state: rules.state,

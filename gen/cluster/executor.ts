@@ -477,7 +477,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '5ad604e97b9ccb71ac52d552c43b48d6121e691df7e01949893b4f0bdf935ef4',
+  hash: '4e9c8a7ac81f365632a42942b83399581d390bae8e72a0019d94321eaa1d1bdd',
   config: settings.fields,
   phases: [],
   state: rules.state,

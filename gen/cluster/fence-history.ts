@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '7a714346f7c08ad222680fe87bd51834ff717cc84a5109c10e6970c8f9932a76',
+  hash: '8ddccea19745e64b7a4c52eb45df618bafe9822ed37d82f144a0e7dbd6907191',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -561,7 +561,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '7a97f76b78dfc47b0b4a83353bffb952f232e0ed5d517ae6cd1d87f871255a27',
+  hash: '20a5e0d60e55d16cecc69f62c80423b713a1e9d53cc82e6ed89eb39a10b1025d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1399,7 +1399,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'b36d2ef20796b3dd890aab3c6dbcdbcb33d7569f75f7f34d5b261edd2cdf364f',
+  hash: '3a3e78b15e509fa7cc1102c89019232123074fb1c11ea9028aca853437b2ee20',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

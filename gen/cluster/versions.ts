@@ -46,14 +46,14 @@ import {
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:53) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:57) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:55 */
+/** spec/cluster/versions.mu:59 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -113,6 +113,12 @@ export const commitProtocol: number = 10
 
 /** From this version on, a cluster's first CIB gets all listed nodes, even with a dynamic nodelist. */
 export const foundingProtocol: number = 10
+
+/** From this version on, a node keeps its name from release 0.4.2 if any member knows that it does. */
+export const keptNamesProtocol: number = 10
+
+/** From this version on, a member can replace the mask of a transient attribute that a rule has begun to read. */
+export const revealProtocol: number = 10
 
 /** From this version on, members survive a plan that fails. */
 export const fallbackProtocol: number = 10
@@ -185,14 +191,14 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:64 */
+/** spec/cluster/versions.mu:68 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:68 */
+/** spec/cluster/versions.mu:72 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -200,7 +206,7 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:72 */
+/** spec/cluster/versions.mu:76 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -232,7 +238,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:83 */
+/** spec/cluster/versions.mu:87 */
 function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): void {
   if (!x.asked(8, msg.kind === 'Offers')) return x.refuse(8) // the message shows no older version
   if (msg.kind === 'Offers') {
@@ -242,7 +248,7 @@ function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): vo
   } else {}
 }
 
-/** spec/cluster/versions.mu:87 */
+/** spec/cluster/versions.mu:91 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -257,16 +263,16 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 88, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 89, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 65, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 66, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 74, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 78, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 78, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 79, column: 40, text: 'group == unversionedGroup' },
-  /* 8 */ { kind: 'when', file, line: 84, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
-  /* 9 */ { kind: 'when', file, line: 84, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 0 */ { kind: 'when', file, line: 92, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 93, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 69, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 70, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 78, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 82, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 82, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 83, column: 40, text: 'group == unversionedGroup' },
+  /* 8 */ { kind: 'when', file, line: 88, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 9 */ { kind: 'when', file, line: 88, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -279,7 +285,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:57 */
+/** spec/cluster/versions.mu:61 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver | Announced,
   emits: Incompatible | Multicast,
@@ -288,7 +294,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '20696c7fec06265b6cf508abd04f4e1479d07b60306ee9ab0366670b5102ffa5',
+  hash: 'b3d3024cd11b960ed7192761450f550f3f2d9405f523d20ed97a1ae83e1c33c4',
   config: settings.fields,
   phases: [],
   state: rules.state,

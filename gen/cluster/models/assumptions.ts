@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '50a4a2598d8054afd28c612a6108a3e0908bf95a41c634ef51167ccab02aa525',
+  hash: '732faefaac49a34f8858cf57eaa0a55b47c120a59662ee90127cd6c3d88d85be',
   config: settings.fields,
   phases: [],
   state: rules.state,

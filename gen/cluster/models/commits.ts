@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: '0fe336050b5184f383e1f004640de0d83164b7cd0545eba6f4743e3d3ca84247',
+  hash: '9bba9cf352f4107b10bb03b372a9c54c103dafbab0ee6fc16e177429de735bc4',
   config: settings.fields,
   phases: [],
   state: rules.state,

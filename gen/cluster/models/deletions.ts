@@ -243,7 +243,7 @@ export const Services: Machine<ServicesConfig, ServicesState, {
   kind: 'machine',
   name: 'Services',
   module: 'cluster/models/deletions',
-  hash: '89eb6c4b769920bd80371002f9b7c29a550f180b552b3e53a5c2ffca817c0758',
+  hash: '231db4402e3a15ebd77be3e000ccf7faa07407aed5038b8664d8ef0b13567836',
   config: settings.fields,
   phases: [],
   state: rules.state,

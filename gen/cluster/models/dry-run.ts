@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '18d0553c10519bf0e8b50dee1d9084056bdde2228c8ba1905bd2cc478d0155d7',
+  hash: '4697de5c788ae0a7f566e8db7f2536e7274d3b7f3fb7e2dfc744f51578341cf8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'ccedec83927a3a7e347fa83a06643e5460f74f856638fa949fcd48ffbd55a0bc',
+  hash: 'e4cf38ccc494be59eaeb5bfa5a78378969167245e162f843e88bc24aaec5a58f',
   config: settings.fields,
   phases: [],
   state: rules.state,

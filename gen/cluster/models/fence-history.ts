@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '88d3772a3165ae491914c1322e26f278bbbd6bd13ed0f77c8563cb3f1624d141',
+  hash: '1b6528a058c123ef9bb0f50b714f001988dd812d570b97a383fb13997bd380c4',
   config: settings.fields,
   phases: [],
   state: rules.state,

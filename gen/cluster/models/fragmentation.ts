@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'b46d68cda841c617656567d8acd530b10545d4ace1345b8371ddefb3c5dce2fd',
+  hash: '643b12a6ed196c7727c5c3e208b940abbf8a26ef6221ea57f2dde6ea594a12a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

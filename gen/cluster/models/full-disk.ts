@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'ec83e0273e5d89bf2f1b716111f40a4409827e6f2974fd9d2b879811a4308663',
+  hash: 'c3edc39116fee16689a61b735c74bb6998f2c7f80e734748f2795769a7c7462f',
   config: settings.fields,
   phases: [],
   state: rules.state,

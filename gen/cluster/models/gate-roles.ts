@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'c06c1518ee697076b76ebe0f04220cf3bdb17859c1afb5f4c9e17e2bf3d529cf',
+  hash: 'e1f8cf96c0d5e5a5d8f47d7dbbb351f2f9fe2ec63476ef85f7f105a27608cc46',
   config: settings.fields,
   phases: [],
   state: rules.state,

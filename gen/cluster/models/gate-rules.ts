@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'c75f64d684239f219c7b8a1645596e052d4dceee7b2fcaa63ad9e40415f56cf1',
+  hash: 'e4e82dfac01b6a399d4eaf801d4f26abd6826af6a28680f58b43923222a30ab4',
   config: settings.fields,
   phases: [],
   state: rules.state,

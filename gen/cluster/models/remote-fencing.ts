@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '26cc90b78fb08d2f3572b2905012f1fd9f857be053252d79e77a221a0f242a89',
+  hash: 'ac5bb7556c918202aa909113b6b5f326a60f8fb877c42c296c652e352f5a53fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'd65d4d585a841c86d4321ba199e20526e70cc16d3b544d879664810aff23f6e1',
+  hash: 'c3f2101f7e44b53f6cfe7a6f49c7bd53f8ef0ebda2224b1083fb94f9528acd47',
   config: settings.fields,
   phases: [],
   state: rules.state,

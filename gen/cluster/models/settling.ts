@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'cc9109d89936b92d256f0950200576040abbcc11d8223cc397bca22d3f1a0dd9',
+  hash: 'd82e27a08f13f166ba1bab4967cbc69575cf045422409e7e7cc3389bb1844f50',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -251,7 +251,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: '9028e09bdfa0c35d0242bc4a6eca175943eff866a8db32740f683a04e94ce464',
+  hash: 'e7f6ebf22334a48a5cb3d50329498ba200bdaa9dbe98f30e18e2f953df657b42',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '56bf62d691e9ee89d39d03940fd88e3d27f36f20e51d410cb60ed20078f0962b',
+  hash: '580e7d1f196991a248b5329abdc7dbe4125cb8d2074844fa1b35ad94da624e4a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '03cf8e6630cc842ed0671cecae8d83e15b51c48f0aa5f3edf5baba5f5f304837',
+  hash: '5cf9dd3ad4fdc9ac91a2373375cbd4c492e703a270737d6372d534d1858a40b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: 'e8a337ba4162186d4f2f6119a422a19e045be2b8ae6464936accf1ae6160de3f',
+  hash: '3d4cd92d746adfb614334a7cc71ebfa1ceefc49d501a9c0d66aed53e0e2b3798',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '61c07bf75123f1e12b0cec5bc40500c8bb0154078515455767c1dd36f45d545e',
+  hash: '2c3ae6b8649b842fa656be232e447a5e578102b8e37cb35aa72ddca3f355b6f3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'bc74a01c69ae696bd76351b60bfda2cecfd9219379933b5ba26d529853de426f',
+  hash: '9e3fcd51497cbdbc9f373d5f5465ed9e086bfd92a6883c4bb5cb00590034ca6f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -14,13 +14,14 @@ use cluster/controller: Controller, ReadyToExit
 use cluster/edits: noEdits
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
-use cluster/identity: NodeName, NodelistFile
+use cluster/identity: KeptNames, NodeName, NodelistFile
 use cluster/messages: Cluster, Configuration, Announce, Announced, RunAgent, AgentExited, SubmitRequest, Synchronized,
   Planned, FirstCib
 use cluster/nodelist: Nodelist, Listing, Relisted
 use cluster/provenance: Home
 use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
-use cluster/replication/introductions: Described, Description, HomeLoaded, SaveHome, SupplyCib, TurnedAway
+use cluster/replication/introductions: Described, Description, HomeLoaded, KeptNamesLoaded, SaveHome, SaveKeptNames,
+  SupplyCib, TurnedAway
 use cluster/revisions: Revision
 use cluster/models/cibs: trial, trialNode, value, withOption
 use cluster/models/nodelist: View, Multicast, Deliver
@@ -28,8 +29,18 @@ use policy/cib: Location
 
 /// What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
 /// the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
-/// state folder: that of a cluster with another key, that of one with the very same files, a damaged one, or an empty one.
-type Overhaul = Renamed | Replaced | Misnamed | Rekeyed | ForeignFolder | TwinFolder | DamagedFolder | EmptyFolder
+/// state folder: that of a cluster with another key, that of one with the very same files, a damaged one, an empty one, or one of
+/// release 0.4.2.
+type Overhaul =
+  | Renamed
+  | Replaced
+  | Misnamed
+  | Rekeyed
+  | ForeignFolder
+  | TwinFolder
+  | DamagedFolder
+  | EmptyFolder
+  | EarlierFolder
 signal Prepare(overhaul: Overhaul)
 
 /// An export whose nodes are right, have other ids, include a retired machine, or lack a member. The last sets `maintenance-mode`.
@@ -37,6 +48,8 @@ type Export = Current | OtherIds | OldName | Fewer | InMaintenance
 signal LoadExport(export: Export)
 /// A reload of a newer file, which gives id 3 to `z` or lacks it.
 signal ReloadFile(reuses: bool)
+/// A reload of a file that calls node 3 as the CIB of release 0.4.2 does.
+signal ListStoredName
 signal StopNode
 
 /// The ground truth: a machine has booted as the emitting node, has started or stopped the resource, or was switched off as `node`.
@@ -113,6 +126,7 @@ machine Installation {
     key: text = "key"
     disk: Stored? = Some(storedAs(exported(config.export), 1))
     diskHome: Home? = Some(shopHome)
+    diskNames: KeptNames = {}
     damaged: bool = false
     planned: Overhaul? = config.first
     highest: int = 1
@@ -133,6 +147,7 @@ machine Installation {
     emit MachineBooted(name, formerly)
     emit CibLoaded(stored: disk)
     if diskHome is Some(home) { emit HomeLoaded(home) }
+    if diskNames != {} { emit KeptNamesLoaded(kept: diskNames) }
   }
   routine carryOut(overhaul: Overhaul) {
     if overhaul in { Renamed, Replaced } {
@@ -141,6 +156,7 @@ machine Installation {
       version := 1
     }
     if overhaul == Misnamed { listed := listed + { 1: name, self: "a" } }
+    if overhaul == EarlierFolder { diskHome := None }
     if overhaul == Rekeyed { key := "new key" }
     if overhaul in { ForeignFolder, TwinFolder } {
       highest := highest + 2
@@ -150,6 +166,7 @@ machine Installation {
     if overhaul in { Replaced, DamagedFolder, EmptyFolder } {
       disk := None
       diskHome := None
+      diskNames := {}
       damaged := overhaul == DamagedFolder
     }
   }
@@ -157,6 +174,7 @@ machine Installation {
     if not config.full { disk := Some(stored) }
   }
   on SaveHome(home) { diskHome := Some(home) }
+  on SaveKeptNames(kept) { diskNames := kept }
   on FirstCib { describe() }
   on Synchronized { describe() }
   routine describe() {
@@ -177,6 +195,10 @@ machine Installation {
     listed := if reuses then listed + { 3: "z" } else listed - { 3 }
     version := version + 1
     emit Relisted(listing: Listing(dynamic: config.dynamic, version: version, ids: keys(listed)), succeeded: true)
+    describe()
+  }
+  on ListStoredName {
+    listed[3] := "y"
     describe()
   }
   on StopNode { emit SubmitRequest(id: 2, order: RequestShutdown) }

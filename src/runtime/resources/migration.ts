@@ -7,14 +7,14 @@ import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'
 import { clusterOf, nameIn, withEncryptedSource } from './cluster.ts'
 
-/** Upgrades the stored state of earlier releases, which may lack the home, the commit state, the deletions and the calls of `on`. */
+/** Upgrades the stored state of earlier releases, which may lack the variables that are given defaults here. */
 export function withCurrentCib(stored: Stored): Stored | string {
   const now = withConfiguration(stored)
   if (typeof now === 'string' || !now.CibStore) return now
-  const { recordedHome = null, recordedCommit = null } = stored.CibStore ?? {}
+  const { recordedHome = null, recordedCommit = null, recordedNames = [] } = stored.CibStore ?? {}
   return {
     ...now,
-    CibStore: { ...now.CibStore, recordedHome, recordedCommit },
+    CibStore: { ...now.CibStore, recordedHome, recordedCommit, recordedNames },
     Controller: { deletions: [], ...now.Controller },
     FenceScheduler: { storedCalls: [], ...now.FenceScheduler },
   }

@@ -27,6 +27,7 @@ import { nameIn } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { deletionNotes } from './deletion-notes.ts'
 import { failedPlanNotes, lacksPlan } from './failed-plans.ts'
+import { coverageNotes } from './fence-coverage.ts'
 import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { withNodesOf } from './node-names.ts'
@@ -159,6 +160,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...failedPlanNotes(controller),
       ...safeguardNotes(controller),
       ...namingNotes(node, state),
+      ...(phase === 'Acting' ? coverageNotes(node, state, replica.cluster, resources) : []),
       ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '2926f6910b6f6f095055d88d03465115b58cb67d48f74ba393f7c04fe317c20f',
+  hash: '843e4487e4f943c0a17d4d2c1945be341a11302cb6c5c0366c90b02be0304b89',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -22,6 +22,7 @@ import { Refusal } from '../../../runtime/control/control.ts'
 import type { ResourcesStatus } from '../../../runtime/resources/status.ts'
 import type { Ask } from '../../shared/live.ts'
 import { codes, Misuse, revisedText } from '../change.ts'
+import { Agents } from './agents.ts'
 import {
   emptiedText,
   emptiedWarning,
@@ -51,7 +52,7 @@ export async function show(node: Ask, options: TextOptions): Promise<number> {
 
 /** As diff(1), it exits with 1 if there is a difference. */
 export async function diff(node: Ask, options: TextOptions, file: string): Promise<number> {
-  const edit = applying(file, 'file')
+  const edit = await applying(node, file, 'file')
   const before = await storedCib(node)
   const after = edit(before)
   const invalid = mistakeLines(schemaErrors(after, before), nameOf(file))
@@ -68,8 +69,12 @@ export async function diff(node: Ask, options: TextOptions, file: string): Promi
   return Number(revised.changed)
 }
 
-export function apply(node: Ask, options: TextOptions, file: string): Promise<number> {
-  const revision = { summary: `apply ${path.basename(nameOf(file))}`, edit: applying(file, 'file'), file: nameOf(file) }
+export async function apply(node: Ask, options: TextOptions, file: string): Promise<number> {
+  const revision = {
+    summary: `apply ${path.basename(nameOf(file))}`,
+    edit: await applying(node, file, 'file'),
+    file: nameOf(file),
+  }
   return revise(node, { ...revision, confirm: confirming(options) }, options)
 }
 
@@ -94,7 +99,7 @@ async function editUntilAccepted(node: Ask, opened: Element, file: string, optio
   if (spawnSync('sh', ['-c', `${editor} "$1"`, 'sh', file], { stdio: 'inherit' }).status !== 0)
     throw new Refusal(`the editor (${editor}) has failed, so nothing was changed`)
   try {
-    const revision = { summary: 'edit', edit: applying(file, 'edit'), base: opened, file }
+    const revision = { summary: 'edit', edit: await applying(node, file, 'edit'), base: opened, file }
     return await revise(node, { ...revision, confirm: confirming(options) }, options)
   } catch (error) {
     const isCorrectable = error instanceof Refusal || error instanceof Misuse
@@ -103,8 +108,9 @@ async function editUntilAccepted(node: Ask, opened: Element, file: string, optio
   }
 }
 
-function applying(file: string, origin: Origin): Edit {
-  const objects = positioned(file, () => readObjects(textIn(file)))
+async function applying(node: Ask, file: string, origin: Origin): Promise<Edit> {
+  const agents = await new Agents(node).names().catch(() => undefined)
+  const objects = positioned(file, () => readObjects(textIn(file), agents))
   // A failed command in a pipe leaves an empty text.
   if (objects.length === 0) throw new Misuse(`${nameOf(file)} defines nothing`)
   let isFirst = true

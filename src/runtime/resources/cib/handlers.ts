@@ -1,4 +1,5 @@
 import { diffOf } from '../../../formats/cib/patchset.ts'
+import { withFittingSchema } from '../../../formats/cib/schema/versions.ts'
 import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { type Author, withOverridesRecorded } from '../../../policy/edits/authorship.ts'
@@ -40,7 +41,9 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     },
     'cib-replace': ({ cib, epoch, dryRun, checkAgents, summary = 'replace' }) => {
       const root = parsed(cib)
-      return 'error' in root ? root : submit(dryRun, { summary, epoch, checkAgents, whole: true, change: () => root })
+      // `--force` switches the check of agents off. Other clients leave that field out.
+      const request = { summary, epoch, checkAgents, whole: true, acceptsCost: checkAgents === false }
+      return 'error' in root ? root : submit(dryRun, { ...request, change: () => root })
     },
     'cib-patch': async ({ patch: text, epoch: given, force, dryRun, checkAgents, summary }) => {
       const patch = parsed(text)
@@ -68,12 +71,12 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
       const old = exportedAt(configuration(), to)
       if ('error' in old) return old
       const change: EditRequest['change'] = root => {
-        const next = rolledBack(root, old)
+        const next = withFittingSchema(rolledBack(root, old))
         const [exposed] = exposedCopies(root, next)
         // A client sets `checkAgents` unless the operator has given `--force`.
         return exposed && checkAgents ? { error: exposed.message } : next
       }
-      const result = await submit(dryRun, { summary, epoch, checkAgents, change })
+      const result = await submit(dryRun, { summary, epoch, checkAgents, restores: true, change })
       if ('error' in result || diffOf(old, rolledBack(editor.current(), old)).children.length === 0) return result
       const warning =
         "node attributes (standby too), agents' replication properties and DRBD's bans are not rolled back"

@@ -13,7 +13,7 @@ interface Hooks {
 export function operated({ beforeEach, afterEach }: Hooks, cib: string, protocol?: number) {
   let node: LoneNode
   beforeEach(async () => {
-    node = await loneNode(cib, protocol)
+    node = await loneNode(cib, { protocol })
   })
   afterEach(() => node.close())
 

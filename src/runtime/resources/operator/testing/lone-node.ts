@@ -15,6 +15,7 @@ import type { ActionResult, Operation } from '../../agents/operation.ts'
 import { findIn } from '../../agents/paths.ts'
 import { clusterOf } from '../../cluster.ts'
 import { stableRingMs } from '../../patience.ts'
+import type { RequestsOptions } from '../../requests.ts'
 import { createResources, type Resources } from '../../resources.ts'
 
 /** A one-node cluster (alpha) with its control socket. Its ring delivers at once, and its fake agents only track active names. */
@@ -45,7 +46,10 @@ const machines = [
 const members = [{ id: 1, name: 'alpha' }]
 
 /** `protocol` is that of an earlier release. */
-export async function loneNode(cib: string, protocol?: number): Promise<LoneNode> {
+export async function loneNode(
+  cib: string,
+  { protocol, ...options }: Pick<RequestsOptions, 'checkCost'> & { readonly protocol?: number | undefined } = {},
+): Promise<LoneNode> {
   const whole = await controllerStack(false)
   const stack = { name: 'Lone', machines: whole.machines.filter(one => machines.includes(one.name)) }
   const initial = clusterOf(cib, 'cib.xml', members).cluster as never
@@ -72,17 +76,18 @@ export async function loneNode(cib: string, protocol?: number): Promise<LoneNode
 
   const operations = new Map<string, Operation>()
   async function run(operation: Operation): Promise<ActionResult> {
-    const { task, resource } = operation
+    const { task, action = task, resource } = operation
     operations.set(`${task} ${resource}`, operation)
     if (task === 'meta-data') return results.get(`${task} ${resource}`) ?? { status: 0, code: 0 }
     if (task === 'monitor') return { status: 0, code: active.has(resource) ? 0 : 7 }
-    calls.push(`${task} ${resource}`)
+    calls.push(`${action} ${resource}`)
     const result = (await results.get(`${task} ${resource}`)) ?? { status: 0, code: 0 }
     if (result.code === 0) active[task === 'stop' ? 'delete' : 'add'](resource)
     return result
   }
 
   const resources: Resources = createResources({
+    ...options,
     node,
     state: () => state,
     members: () => members,
