@@ -149,7 +149,7 @@ test('a level goes with any of its devices', async () => {
 })
 
 const described = (version: string, parameters: string, action = 'reload'): void =>
-  void node.results.set(
+  void node().results.set(
     'meta-data ocf:muster:Trial',
     Promise.resolve({
       status: 0,
@@ -167,7 +167,7 @@ test.each([
   described(version, '<parameter name="port"/><parameter name="password" unique="1"/>')
   expect(await done(`resource set web ${name}=1 --dry-run`)).toMatch(calls.length > 1 ? /Restart +web/ : /Reload +web/)
   await done(`resource set web ${name}=1 --wait`)
-  expect(node.calls).toEqual(calls)
+  expect(node().calls).toEqual(calls)
 })
 
 test.each([
