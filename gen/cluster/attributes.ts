@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'aba785fed87ed435d061aadc71a37757d44dadd87cebe7c945555ee7f8c09c95',
+  hash: '65c3663925352b5f8562fcb693d97f464a4e0b2a05b95317530232a836e453f3',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -74,7 +74,19 @@ import {
 } from '../cluster/cleanup.ts'
 import { type RefusedAction, RefusedActionShape } from '../cluster/controller/activation.ts'
 import type { PlanOutcome } from '../cluster/controller/failed-plans.ts'
-import { type DigestedStep, digestOfPlan } from '../cluster/controller/plan-digests.ts'
+import {
+  type AbandonPlan,
+  AbandonPlanShape,
+  type DelayedPlan,
+  DelayedPlanShape,
+  type PlanArrived,
+  PlanArrivedShape,
+  type PlanDelayed,
+  PlanDelayedShape,
+  longestPlanWait,
+  longestTicketWait,
+} from '../cluster/controller/overdue-plans.ts'
+import { type DigestedStep, digestOfPlan, renewalDelay } from '../cluster/controller/plan-digests.ts'
 import { hasFailureAt, withFailuresRedated } from '../cluster/failure-dates.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
@@ -139,6 +151,14 @@ import {
 } from '../cluster/gate/roles.ts'
 import { type RolesDropped, RolesDroppedShape, holdersOfTicket, unprovenHolders } from '../cluster/gate/unproven.ts'
 import { isMonitorEntry, lastAction, mayRun } from '../cluster/history-entries.ts'
+import {
+  type GrantInDoubt,
+  GrantInDoubtShape,
+  type LeaseExpired,
+  LeaseExpiredShape,
+  type WatchGrants,
+  WatchGrantsShape,
+} from '../cluster/leases.ts'
 import {
   type AllKnowSatellites,
   AllKnowSatellitesShape,
@@ -311,7 +331,7 @@ import {
   withNodeHistory,
 } from '../cluster/peers.ts'
 import { type PlanInput, type TransitionPlan, planTransition } from '../cluster/planner.ts'
-import { barredWithoutPlan, fallbackSteps } from '../cluster/planner/fallback.ts'
+import { barredWithoutPlan, fallbackSteps, isVacating } from '../cluster/planner/fallback.ts'
 import { pauseOn } from '../cluster/planner/promotions.ts'
 import {
   type Replan,
@@ -362,7 +382,14 @@ import {
   withPredecessors,
   withSuccessors,
 } from '../cluster/steps.ts'
-import { isVacated, mayHave, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
+import {
+  dependencies,
+  isVacated,
+  mayHave,
+  mayRunWithoutTicket,
+  underDeadman,
+  withoutTicket,
+} from '../cluster/ticket-loss.ts'
 import {
   deadManProtocol,
   fallbackProtocol,
@@ -373,7 +400,7 @@ import {
   seniorClockProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
-import type { Cib, History, Outcome } from '../policy/cib.ts'
+import type { Cib, History, Outcome, Ticket } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import {
   statusPending,
@@ -387,6 +414,7 @@ import {
 import { started, stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
+import { longestStall } from '../totem/delivery-queue.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Regular,
@@ -424,6 +452,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `roles`: remembers for the gate the highest role that each instance may have.
  * - `plan-digests`: verifies that all members have the same plan.
  * - `failed-plans`: survives an error in the planner.
+ * - `overdue-plans`: abandons a plan for which a lost ticket cannot wait.
  * - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
  * - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
  * - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
@@ -460,11 +489,11 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  */
 
 const file = 'spec/cluster/controller.mu'
-const { $attempt, delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
+const { $attempt, delay, int, itemAt, max, maxOf, min, replaceAt, round, unmatched, valueAt } = partialOps(file)
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:74)
+ * (spec/cluster/controller.mu:75)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -475,6 +504,10 @@ const escalation$ = maker<Named>('kind')
 const nextReading$ = maker<Named>('kind')
 const promotionPause$ = maker<Named>('kind')
 const ringRenewal$ = maker<Named>('kind')
+const ticketWait$ = maker<Named>('kind')
+const planWait$ = maker<Named>('kind')
+const urgency$ = maker<Named>('kind')
+const planPause$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
@@ -497,6 +530,8 @@ const Drain$ = maker<Drain>('kind')
 const TimeReached$ = maker<CibWord>('kind', 'ring', 'reading')
 const PromotionDue$ = maker<CibWord>('kind')
 const RenewRing$ = maker<RenewRing>('kind')
+const WatchGrants$ = maker<WatchGrants>('kind')
+const CanPlan$ = maker<CibWord>('kind', 'ring', 'able')
 const Report$ = maker<Report>(
   'quorate',
   'fresh',
@@ -545,8 +580,8 @@ const PlanDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
 const Computed$ = maker<PlanOutcome>('kind', 'plan')
 const PlanFailed$ = maker<PlanFailed>('kind', 'error')
-const CanPlan$ = maker<CibWord>('kind', 'ring', 'able')
 const FallbackBegun$ = maker<FallbackBegun>('kind', 'fenced')
+const AbandonPlan$ = maker<AbandonPlan>('kind')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
@@ -765,6 +800,11 @@ export interface ControllerState {
   readonly planFailed: boolean
   /** The members that have reported on this ring that they cannot plan. */
   readonly unableToPlan: SortedSet<NodeId>
+  /**
+   * The steps are the fallback's. Like the probes for a migration, they belong to no graph, but they settle no doubt.
+   */
+  readonly followsFallback: boolean
+  readonly delayedPlan: DelayedPlan
   readonly armed: SortedSet<Named>
 }
 
@@ -785,8 +825,19 @@ const nextReading: Named = nextReading$({ kind: 'nextReading' })
 
 const promotionPause: Named = promotionPause$({ kind: 'promotionPause' })
 
-/** Limits the rate of new rings if the difference persists. */
 const ringRenewal: Named = ringRenewal$({ kind: 'ringRenewal' })
+
+const ticketWait: Named = ticketWait$({ kind: 'ticketWait' })
+
+const planWait: Named = planWait$({ kind: 'planWait' })
+
+/**
+ * Runs from an urgent plan until the ticket is vacated. Further urgent plans in that time get no new `ticketWait`.
+ */
+const urgency: Named = urgency$({ kind: 'urgency' })
+
+/** No plan is tried in this time after an abandoned one, so that the queue empties. */
+const planPause: Named = planPause$({ kind: 'planPause' })
 
 /** The state before `start`. */
 function fresh({ config, self }: ControllerGiven): ControllerState {
@@ -854,6 +905,8 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     dissenter: null,
     planFailed: false,
     unableToPlan: emptySet<NodeId>(),
+    followsFallback: false,
+    delayedPlan: 'NoDelayedPlan',
     armed: emptySet(),
   }
 }
@@ -924,6 +977,8 @@ function copy(state: ControllerState): Open<ControllerState> {
     dissenter: state.dissenter,
     planFailed: state.planFailed,
     unableToPlan: state.unableToPlan,
+    followsFallback: state.followsFallback,
+    delayedPlan: state.delayedPlan,
     armed: state.armed,
   }
 }
@@ -1052,6 +1107,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.dissenter = first.dissenter
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.followsFallback, first.followsFallback)) {
+    state.followsFallback = first.followsFallback
+    settled = true
+  }
   return settled
 }
 
@@ -1142,27 +1201,35 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('promotionPause', () => x => onPromotionPause(x))
     .with('ActiveSinceBoot', () => (x, { body }) => onActiveSinceBoot(x, body as ActiveSinceBoot))
     .with('ringRenewal', () => x => onRingRenewal(x))
+    .with('PlanDelayed', () => (x, { body }) => onPlanDelayed(x, body as PlanDelayed))
+    .with('PlanArrived', () => x => onPlanArrived(x))
+    .with('LeaseExpired', () => x => onLeaseExpired(x))
+    .with('GrantInDoubt', () => x => onGrantInDoubt(x))
+    .with('ticketWait', () => x => onTicketWait(x))
+    .with('planWait', () => x => onPlanWait(x))
+    .with('urgency', () => x => onUrgency(x))
+    .with('planPause', () => x => onPlanPause(x))
     .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:215 */
+/** spec/cluster/controller.mu:216 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:216 */
+/** spec/cluster/controller.mu:217 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(287, probes)
-  state.survived = x.wrote(288, sameBoot)
+  state.inherited = x.wrote(296, probes)
+  state.survived = x.wrote(297, sameBoot)
 }
 
-/** spec/cluster/controller.mu:220 */
+/** spec/cluster/controller.mu:221 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(289, alter(state.replica, { cluster }))
+  state.replica = x.wrote(298, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1172,16 +1239,16 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
   suspend(x)
-  state.companions = x.wrote(290, intersect(state.companions, along))
-  state.members = x.wrote(291, emptySet<NodeId>())
+  state.companions = x.wrote(299, intersect(state.companions, along))
+  state.members = x.wrote(300, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:31 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(292, installed)
-  state.members = x.wrote(293, all)
+  state.ring = x.wrote(301, installed)
+  state.members = x.wrote(302, all)
 }
 
 /**
@@ -1192,7 +1259,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    294,
+    303,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1200,7 +1267,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(295, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(304, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1208,16 +1275,16 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu:58 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(296, !established)) {
-    state.seen = x.wrote(297, emptyMap<NodeId, number>())
+  if (x.asked(305, !established)) {
+    state.seen = x.wrote(306, emptyMap<NodeId, number>())
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu:62 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(298, true)
-  state.mayHaveForgotten = x.wrote(299, true)
+  state.resetUnproven = x.wrote(307, true)
+  state.mayHaveForgotten = x.wrote(308, true)
 }
 
 /** spec/cluster/controller/status-exchange.mu:67 */
@@ -1228,9 +1295,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:148 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(300, now !== state.quorate)) return x.refuse(300) // the value is unchanged
-  state.quorate = x.wrote(301, now)
-  if (x.asked(302, has(keysOf(state.reports), self))) {
+  if (!x.asked(309, now !== state.quorate)) return x.refuse(309) // the value is unchanged
+  state.quorate = x.wrote(310, now)
+  if (x.asked(311, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -1240,9 +1307,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    303,
+    312,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:216:18'),
-  )) return x.refuse(303)
+  )) return x.refuse(312)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -1250,28 +1317,28 @@ function onEnough(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(304, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(304)
-  state.unsavedSighting = x.wrote(305, null)
-  if (!x.asked(306, state.reportAwaitsSave)) return x.refuse(306) // no report has waited for it
-  state.reportAwaitsSave = x.wrote(307, false)
+  if (!x.asked(313, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(313)
+  state.unsavedSighting = x.wrote(314, null)
+  if (!x.asked(315, state.reportAwaitsSave)) return x.refuse(315) // no report has waited for it
+  state.reportAwaitsSave = x.wrote(316, false)
   sendStatusReport(x)
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:227)
+ * (spec/cluster/controller.mu:228)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(308, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(309, put(state.reports, from2, report))
-        if (x.asked(310, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(317, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(318, put(state.reports, from2, report))
+        if (x.asked(319, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(311, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(320, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1279,59 +1346,59 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(312, same(theirs2, state.ring))) {
-        state.carried = x.wrote(313, put(state.carried, from2, carryover))
+      if (x.asked(321, same(theirs2, state.ring))) {
+        state.carried = x.wrote(322, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(314, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(315, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(323, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(324, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs4, report: report2 } = msg
-      if (x.asked(316, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(317, put(state.roleReports, from2, report2))
+      if (x.asked(325, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(326, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs5, able } = msg
-      if (x.asked(318, same(theirs5, state.ring))) {
+      if (x.asked(327, same(theirs5, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs6, resources } = msg
-      if (x.asked(319, same(theirs6, state.ring))) {
-        state.doubts = x.wrote(320, union(state.doubts, resources))
+      if (x.asked(328, same(theirs6, state.ring))) {
+        state.doubts = x.wrote(329, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(321, has(keysOf(state.reports), from2))) {
+      if (x.asked(330, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          322,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '239:53'), { quorate: now })),
+          331,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '240:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(323, has(keysOf(state.reports), from2))) {
+      if (x.asked(332, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          324,
+          333,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '240:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '241:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '241:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '242:9').own, job, ending),
             }),
           ),
         )
@@ -1340,18 +1407,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(325, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(334, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          326,
+          335,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '246:9'), {
+            alter(valueAt(state.reports, from2, '247:9'), {
               absences: put(
-                valueAt(state.reports, from2, '246:9').absences,
+                valueAt(state.reports, from2, '247:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '246:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '247:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1359,35 +1426,35 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(327, has(state.roleReports, from2) && node !== from2)) {
+        if (x.asked(336, has(state.roleReports, from2) && node !== from2)) {
           state.roleReports = x.wrote(
-            328,
+            337,
             put(
               state.roleReports,
               from2,
-              alter(valueAt(state.roleReports, from2, '248:11'), {
-                roles: dropKeys(valueAt(state.roleReports, from2, '248:38').roles, setOf<NodeId>([node])),
+              alter(valueAt(state.roleReports, from2, '249:11'), {
+                roles: dropKeys(valueAt(state.roleReports, from2, '249:38').roles, setOf<NodeId>([node])),
               }),
             ),
           )
         }
-        if (x.asked(329, from2 === self)) {
-          state.fenced = x.wrote(330, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(338, from2 === self)) {
+          state.fenced = x.wrote(339, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs7, node: node2 } = msg
-      if (x.asked(331, same(theirs7, state.ring))) {
+      if (x.asked(340, same(theirs7, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs8, fencer } = msg
-      if (x.asked(332, same(theirs8, state.ring))) {
-        if (x.asked(333, fencer === self)) {
+      if (x.asked(341, same(theirs8, state.ring))) {
+        if (x.asked(342, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1395,7 +1462,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(334, has(keysOf(state.reports), from2))) {
+      if (x.asked(343, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1414,7 +1481,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:263)
+ * (spec/cluster/controller.mu:264)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1426,29 +1493,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(335, done2)) {
+      if (x.asked(344, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(336, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(337, true)
+      if (x.asked(345, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(346, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(338, done3)) {
+      if (x.asked(347, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(339, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(340, true)
+      if (x.asked(348, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(349, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1460,10 +1527,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(341, has(keysOf(state.reports), from2))) {
+      if (x.asked(350, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          342,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '278:9'), { quorate: now })),
+          351,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '279:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1471,15 +1538,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(343, same(theirs, state.ring))) {
+      if (x.asked(352, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(344, same(theirs2, state.ring))) {
-        if (x.asked(345, fencer === self)) {
+      if (x.asked(353, same(theirs2, state.ring))) {
+        if (x.asked(354, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1487,7 +1554,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(346, has(keysOf(state.reports), from2))) {
+      if (x.asked(355, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1495,16 +1562,16 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        347,
+        356,
         size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
           isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(348, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(357, emptyMap<string, SortedSet<NodeId>>())
       }
       takeBackDates(x, now2)
       state.replica = x.wrote(
-        349,
+        358,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1513,14 +1580,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(350, same(theirs3, state.ring))) {
+      if (x.asked(359, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(351, same(theirs4, state.ring))) {
+      if (x.asked(360, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1531,7 +1598,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(352, same(theirs5, state.ring))) {
+      if (x.asked(361, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1544,8 +1611,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(353, false)
-      state.fresh = x.wrote(354, false)
+      state.waits = x.wrote(362, false)
+      state.fresh = x.wrote(363, false)
       break matched
     }
     {
@@ -1564,12 +1631,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    355,
+    364,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(355)
-  state.own = x.wrote(356, afterResult(x, state.own, job, ending))
+  )) return x.refuse(364)
+  state.own = x.wrote(365, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1579,44 +1646,44 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(357, done2 && action !== 'on')) {
-    state.fenced = x.wrote(358, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(366, done2 && action !== 'on')) {
+    state.fenced = x.wrote(367, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(359, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(368, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(360, has(state.rebooting, node) && has(state.members, node))) return x.refuse(360)
+  if (!x.asked(369, has(state.rebooting, node) && has(state.members, node))) return x.refuse(369)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(361, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(370, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(362, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(371, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:326)
+ * (spec/cluster/controller.mu:327)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(363, sendsTicks(x))) return x.refuse(363) // another member keeps the time
+  if (!x.asked(372, sendsTicks(x))) return x.refuse(372) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:330 */
+/** spec/cluster/controller.mu:331 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1636,7 +1703,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(364, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(373, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1647,7 +1714,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(365, !has(online(x), node2))) {
+      if (x.asked(374, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1659,14 +1726,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(366, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(375, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(367, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(376, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1686,47 +1753,47 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(368, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(377, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:87 */
+/** spec/cluster/controller/requests.mu:88 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(369, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(378, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    370,
+    379,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(371, state.phase === 'Acting')) {
+  if (x.asked(380, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:93 */
+/** spec/cluster/controller/requests.mu:94 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(372, !same(written, state.attributes))) return x.refuse(372) // nothing has changed
+  if (!x.asked(381, !same(written, state.attributes))) return x.refuse(381) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(373, written)
+  state.attributes = x.wrote(382, written)
   // the first transition on this ring will use them
-  if (!x.asked(374, state.phase === 'Acting')) return x.refuse(374)
+  if (!x.asked(383, state.phase === 'Acting')) return x.refuse(383)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(375, completing)
+  state.restarting = x.wrote(384, completing)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:107 */
+/** spec/cluster/controller/requests.mu:108 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   awaitTime(x, cluster.cib)
   reconfigure(x, cluster, changed)
@@ -1741,7 +1808,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    376,
+    385,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1763,9 +1830,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(377, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(386, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(378, true)
+  state.held = x.wrote(387, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1776,13 +1843,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(379, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(379)
+  if (!x.asked(388, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(388)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:62:13')
-  if (x.asked(380, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(389, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    381,
+    390,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1798,7 +1865,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      382,
+      391,
       hostOf(
         valueAt(
           state.steps,
@@ -1811,7 +1878,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(383, true)
+  state.held = x.wrote(392, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1822,11 +1889,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    384,
+    393,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    385,
+    394,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1850,19 +1917,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(386, state.held || !same(without2, state.unheard))) return x.refuse(386)
-  if (x.asked(387, !same(without2, state.unheard))) {
+  if (!x.asked(395, state.held || !same(without2, state.unheard))) return x.refuse(395)
+  if (x.asked(396, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(388, false)
-  state.unheard = x.wrote(389, without2)
+  state.held = x.wrote(397, false)
+  state.unheard = x.wrote(398, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:19 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(390, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(390) // the request is not a shutdown
+  if (!x.asked(399, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(399) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
@@ -1875,7 +1942,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(391, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(400, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1888,7 +1955,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:49)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(392, id === shutdownBarrierId)) return x.refuse(392) // the answer is for the runtime
+  if (!x.asked(401, id === shutdownBarrierId)) return x.refuse(401) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1896,7 +1963,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:77 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(393, state.phase === 'Acting')) {
+  if (x.asked(402, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1905,12 +1972,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(394, state.phase === 'Acting' && self === senior(x))) return x.refuse(394)
+  if (!x.asked(403, state.phase === 'Acting' && self === senior(x))) return x.refuse(403)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    395,
+    404,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1919,15 +1986,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(396, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(405, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    397,
+    406,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(397)
+  )) return x.refuse(406)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1958,35 +2025,110 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(398, state.phase === 'Acting')) return x.refuse(398) // a new ring gets a transition anyway
+  if (!x.asked(407, state.phase === 'Acting')) return x.refuse(407) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu:30 */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(399, size(instances) !== 0)) return x.refuse(399) // nothing was left active
+  if (!x.asked(408, size(instances) !== 0)) return x.refuse(408) // nothing was left active
   state.roles = x.wrote(
-    400,
+    409,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
 
-/** spec/cluster/controller/plan-digests.mu:48 */
+/** spec/cluster/controller/plan-digests.mu:50 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(401, state.dissenter !== null)) {
+  if (x.asked(410, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:43 */
+function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
+  const { config, state } = x
+  // some member has no fallback
+  if (!x.asked(411, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(411)
+  state.delayedPlan = x.wrote(412, 'PatientPlan')
+  const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
+  if (x.asked(413, usesTickets || afterHalt)) {
+    x.arm(
+      planWait,
+      delay(
+        Math.max(0, int(longestPlanWait - waited, 'spec/cluster/controller/overdue-plans.mu:47:60')),
+        'spec/cluster/controller/overdue-plans.mu:47:35',
+      ),
+    )
+  }
+  if (x.asked(414, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+    hurryPlan(x)
+  } else if (x.asked(415, usesTickets)) {
+    x.emit(WatchGrants$({ kind: 'WatchGrants' }))
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:55 */
+function onPlanArrived(x: ControllerWork): void {
+  const { state } = x
+  state.delayedPlan = x.wrote(416, 'NoDelayedPlan')
+  x.cancel(planWait)
+}
+
+/** spec/cluster/controller/overdue-plans.mu:60 */
+function onLeaseExpired(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(417, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+    hurryPlan(x)
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:63 */
+function onGrantInDoubt(x: ControllerWork): void {
+  hurryPlan(x)
+}
+
+/** spec/cluster/controller/overdue-plans.mu:73 */
+function onTicketWait(x: ControllerWork): void {
+  abandonUrgentPlan(x)
+}
+
+/** spec/cluster/controller/overdue-plans.mu:79 */
+function onPlanWait(x: ControllerWork): void {
+  abandonPlan(x, 'it has not ended in time')
+}
+
+/** spec/cluster/controller/overdue-plans.mu:89 */
+function onUrgency(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(418, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+    x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:90:54'))
+  }
+}
+
+/**
+ * The message changes no member's report. It makes all of them plan again at the same point of the order.
+ * (spec/cluster/controller/overdue-plans.mu:94)
+ */
+function onPlanPause(x: ControllerWork): void {
+  const { self, state } = x
+  if (x.asked(419, state.planFailed)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
+    }))
   }
 }
 
 /** spec/cluster/controller/transition.mu:32 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  if (x.asked(402, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+  if (x.asked(420, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
     reportDroppedRoles(x)
   }
-  state.ringProtocol = x.wrote(403, protocol)
+  state.ringProtocol = x.wrote(421, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:37 */
@@ -2317,7 +2459,7 @@ function reportWhenSaved(x: ControllerWork): void {
   }
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:317) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:318) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2328,8 +2470,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '318:56'), now),
-            '318:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '319:56'), now),
+            '319:5',
           ),
         }),
       }),
@@ -2369,9 +2511,8 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     noteDate(x, from2, job, ending)
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
-    const reprobe = mine.items.some(
-      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:35:52'))
-    )
+    const reprobe = !state.followsFallback &&
+      mine.items.some(id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:35:76')))
     const isKnownFailure = state.ringProtocol >= rolesProtocol &&
       repeatsFailedProbe(previous, ending) &&
       (reprobe || size(mine) !== 0 && isProbe(job) && isFailureWaived(state.replica.cluster.cib, job.name, job.task))
@@ -2549,22 +2690,29 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   const unusable = given(
     place(x),
     it =>
-      it !== null
-        ? $attempt<SortedSet<string>>(
-            () => barredOn($delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib).work, it),
-          ) ??
-            barredWithoutPlan(state.replica.cluster.cib, it)
-        : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
+      it !== null && has(state.armed, planPause)
+        ? barredWithoutPlan(state.replica.cluster.cib, it)
+        : it !== null
+            ? $attempt<SortedSet<string>>(
+                () => barredOn(
+                  $delegated('cluster/steps.runScheduler', runScheduler, state.replica.cluster.cib).work,
+                  it,
+                ),
+              ) ??
+                barredWithoutPlan(state.replica.cluster.cib, it)
+            : it === null
+                ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name))
+                : unmatched('spec/cluster/controller/requests.mu:45:20'),
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:51:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:52:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:57 */
+/** spec/cluster/controller/requests.mu:58 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
@@ -2585,7 +2733,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:71)
+ * (spec/cluster/controller/requests.mu:72)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -2596,7 +2744,7 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:81)
+ * (spec/cluster/controller/requests.mu:82)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -2612,7 +2760,7 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
- * (spec/cluster/controller/requests.mu:113)
+ * (spec/cluster/controller/requests.mu:114)
  */
 function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
   const { state } = x
@@ -2629,7 +2777,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   )
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:124:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -2637,9 +2785,9 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:126:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:125:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:126:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -2659,7 +2807,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:135)
+ * (spec/cluster/controller/requests.mu:136)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
@@ -2672,7 +2820,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:154)
+ * (spec/cluster/controller/requests.mu:155)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2689,22 +2837,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       97,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:165:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:166:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:166:36'),
-        'spec/cluster/controller/requests.mu:166:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:167:36'),
+        'spec/cluster/controller/requests.mu:167:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:168:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:169:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:167:9',
+          'spec/cluster/controller/requests.mu:168:9',
         ),
       })
     } else if (x.asked(98, has(keysOf(state.reports), n))) {
@@ -2713,10 +2861,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:172:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:172:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:173:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:173:48').own,
           ),
-          'spec/cluster/controller/requests.mu:172:9',
+          'spec/cluster/controller/requests.mu:173:9',
         ),
       })
     }
@@ -2729,7 +2877,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:177:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:178:46')] as const
           ),
         ),
       ),
@@ -3297,7 +3445,7 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 
 /**
  * The fallback must differ from a plan with the same steps, because the members would go on differently. A marker sees to that.
- * (spec/cluster/controller/plan-digests.mu:27)
+ * (spec/cluster/controller/plan-digests.mu:29)
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
@@ -3322,7 +3470,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   x.emit(Announce$({ kind: 'Announce', word: PlanDigest$({ kind: 'PlanDigest', ring: state.ring, digest }) }))
 }
 
-/** spec/cluster/controller/plan-digests.mu:36 */
+/** spec/cluster/controller/plan-digests.mu:38 */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
   if (!x.asked(168, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
@@ -3332,18 +3480,18 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       put(
         state.expectedDigests,
         from2,
-        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:39:37'), 1),
+        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:41:37'), 1),
       ),
     )
   } else {
     state.dissenter = x.wrote(171, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
-    x.arm(ringRenewal, 1000)
+    x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
   }
 }
 
-/** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:26) */
+/** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:30) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
   if (x.asked(172, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
@@ -3353,64 +3501,68 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   if (x.asked(174, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
+  if (x.asked(175, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(176, true)
+    return null
+  }
   const it = $attempt<PlanOutcome>(
     () => Computed$({ kind: 'Computed', plan: $delegated('cluster/planner.planTransition', planTransition, input2) }),
     { variant: 'Thrown', field: 'error' },
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(175, true)
+    state.planFailed = x.wrote(177, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(176, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(178, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(177, false)
-    if (x.asked(178, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(179, false)
+    if (x.asked(180, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
   return null
 }
 
-/** spec/cluster/controller/failed-plans.mu:46 */
+/** spec/cluster/controller/failed-plans.mu:54 */
 function reportIfUnableToPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(179, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(181, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
 }
 
-/** spec/cluster/controller/failed-plans.mu:52 */
+/** spec/cluster/controller/failed-plans.mu:60 */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    180,
+    182,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(181, state.phase === 'Acting')) {
+  if (x.asked(183, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
 
-/** spec/cluster/controller/failed-plans.mu:57 */
+/** spec/cluster/controller/failed-plans.mu:65 */
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
-  state.exposed = x.wrote(182, size(state.doubted) !== 0)
+  state.exposed = x.wrote(184, size(state.doubted) !== 0)
   state.vacant = x.wrote(
-    183,
+    185,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
-  state.routes = x.wrote(184, emptyMap<number, Route>())
-  state.lasting = x.wrote(185, emptySet<number>())
-  state.delays = x.wrote(186, emptyMap<number, number>())
-  state.nextExpiry = x.wrote(187, null)
+  state.routes = x.wrote(186, emptyMap<number, Route>())
+  state.lasting = x.wrote(187, emptySet<number>())
+  state.delays = x.wrote(188, emptyMap<number, number>())
+  state.nextExpiry = x.wrote(189, null)
   rearrange(x, List.of<Replan>())
-  state.partial = x.wrote(188, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
+  state.partial = x.wrote(190, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
   state.barred = x.wrote(
-    189,
+    191,
     given(
       place(x),
       it =>
@@ -3425,15 +3577,47 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   }))
 }
 
+/** spec/cluster/controller/overdue-plans.mu:65 */
+function hurryPlan(x: ControllerWork): void {
+  const { state } = x
+  if (!x.asked(192, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(193, 'UrgentPlan')
+  if (x.asked(194, !has(state.armed, urgency))) {
+    x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:68:29'))
+  }
+  x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:69:5'))
+  if (x.asked(195, !has(state.armed, ticketWait))) {
+    abandonUrgentPlan(x)
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:74 */
+function abandonUrgentPlan(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(196, state.delayedPlan === 'UrgentPlan')) {
+    abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
+  }
+}
+
+/** spec/cluster/controller/overdue-plans.mu:81 */
+function abandonPlan(x: ControllerWork, why: string): void {
+  const { state } = x
+  state.delayedPlan = x.wrote(197, 'NoDelayedPlan')
+  x.cancel(planWait)
+  x.arm(planPause, 10000)
+  x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
+  x.emit(AbandonPlan$({ kind: 'AbandonPlan' }))
+}
+
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
  * at the call, and is not stored. (spec/cluster/controller/transition.mu:41)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(190, true)
-  state.onlyNotified = x.wrote(191, false)
-  state.restarting = x.wrote(192, emptySet<number>())
+  state.stale = x.wrote(198, true)
+  state.onlyNotified = x.wrote(199, false)
+  state.restarting = x.wrote(200, emptySet<number>())
 }
 
 /**
@@ -3443,7 +3627,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    193,
+    201,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:49:28'),
@@ -3452,16 +3636,16 @@ function afterEvent(x: ControllerWork): void {
   )
   advance(x)
   if (x.asked(
-    194,
+    202,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(195, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(203, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(196, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(204, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3471,7 +3655,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(197, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(205, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -3483,34 +3667,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(198, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(206, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(199, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(200, state.stale)) {
+  if (!x.asked(207, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(208, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(201, !state.held)) return // satellites have yet to report
-  if (!x.asked(202, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(203, state.stale && !underWay(x))) {
+  if (!x.asked(209, !state.held)) return // satellites have yet to report
+  if (!x.asked(210, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(211, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(204, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(212, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(205, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(213, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:88:5')
     computeTransition(x)
   }
-  if (x.asked(206, state.stale)) {
-    state.due = x.wrote(207, emptySet<number>())
-    state.backlog = x.wrote(208, emptyMap<number, List<number>>())
+  if (x.asked(214, state.stale)) {
+    state.due = x.wrote(215, emptySet<number>())
+    state.backlog = x.wrote(216, emptyMap<number, List<number>>())
   }
-  if (!x.asked(209, !state.stale)) return // actions are in flight
+  if (!x.asked(217, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(210, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(218, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:96:5')
     for (const id of next.items) {
       admit(x, id)
@@ -3518,9 +3702,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(211, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(219, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(212, size(absent) >= size(state.members))) {
+    if (x.asked(220, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3548,9 +3732,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(213, emptySet<number>())
+  state.due = x.wrote(221, emptySet<number>())
   if (x.asked(
-    214,
+    222,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -3568,8 +3752,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:131:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(215, isFull(x, h))) {
-        state.backlog = x.wrote(216, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(223, isFull(x, h))) {
+        state.backlog = x.wrote(224, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3585,10 +3769,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:139:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:54'))
-  for (let turn = 0; x.asked(217, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(225, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:140:5')
     if (x.asked(
-      218,
+      226,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:142:10')) &&
         !valueAt(
           state.steps,
@@ -3601,7 +3785,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    219,
+    227,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -3613,21 +3797,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      220,
+      228,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:151:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(221, false)
+      state.onlyNotified = x.wrote(229, false)
     }
-    state.due = x.wrote(222, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(230, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      223,
+      231,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:155:39')),
     )
-    state.steps = x.wrote(224, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(232, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -3636,7 +3820,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:168)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(225, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(233, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:169:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -3672,10 +3856,10 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(226, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(227, requests)
-  if (x.asked(228, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(229, false)
+  if (!x.asked(234, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(235, requests)
+  if (x.asked(236, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(237, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -3685,13 +3869,13 @@ function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(230, planned === null)) {
+  if (x.asked(238, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(231, planned !== null)) return // a member cannot plan
+  if (!x.asked(239, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(232, planned.begins)) {
-      state.memory = x.wrote(233, input2.memory)
+    if (x.asked(240, planned.begins)) {
+      state.memory = x.wrote(241, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
       for (const s of planned.steps.values) {
@@ -3709,47 +3893,48 @@ function computeTransition(x: ControllerWork): void {
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
-  state.stale = x.wrote(234, false)
-  state.restarting = x.wrote(235, emptySet<number>())
-  state.refusals = x.wrote(236, List.of<RefusedAction>())
-  state.steps = x.wrote(237, planned)
-  state.index = x.wrote(238, indexOf(state.steps))
-  state.due = x.wrote(239, keysOf(state.steps))
-  state.backlog = x.wrote(240, emptyMap<number, List<number>>())
+  state.followsFallback = x.wrote(242, isFallback)
+  state.stale = x.wrote(243, false)
+  state.restarting = x.wrote(244, emptySet<number>())
+  state.refusals = x.wrote(245, List.of<RefusedAction>())
+  state.steps = x.wrote(246, planned)
+  state.index = x.wrote(247, indexOf(state.steps))
+  state.due = x.wrote(248, keysOf(state.steps))
+  state.backlog = x.wrote(249, emptyMap<number, List<number>>())
 }
 
-/** spec/cluster/controller/transition.mu:249 */
+/** spec/cluster/controller/transition.mu:250 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
-  state.doubted = x.wrote(241, plan.doubted)
-  state.exposed = x.wrote(242, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(243, routesOf(state.steps, work))
-  state.lasting = x.wrote(244, unabortable(state.steps, work))
+  state.doubted = x.wrote(250, plan.doubted)
+  state.exposed = x.wrote(251, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(252, routesOf(state.steps, work))
+  state.lasting = x.wrote(253, unabortable(state.steps, work))
   state.delays = x.wrote(
-    245,
+    254,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(246, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(247, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10'))) {
+    state.vacant = x.wrote(255, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
+    if (x.asked(256, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:260:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(248, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(257, put(state.vacant, ticket, result))
     }
-    if (x.asked(249, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:260:10') && !done2)) {
+    if (x.asked(258, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:261:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(250, plan.notifiesOnce)
-  state.locks = x.wrote(251, plan.locks)
-  if (x.asked(252, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(259, plan.notifiesOnce)
+  state.locks = x.wrote(260, plan.locks)
+  if (x.asked(261, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(253, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(262, nextExpiryIn(work))
   state.barred = x.wrote(
-    254,
+    263,
     given(
       place(x),
       it =>
@@ -3757,7 +3942,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(255, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(264, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -3770,77 +3955,77 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:304)
+ * (spec/cluster/controller/transition.mu:305)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(256, admitted)) return // the gate has refused it
+  if (!x.asked(265, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:309:45').action
-  if (x.asked(257, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(258, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:310:45').action
+  if (x.asked(266, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(267, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(259, has(state.remotes, h))) {
+  if (x.asked(268, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(260, route !== null)) {
-    state.doubted = x.wrote(261, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(269, route !== null)) {
+    state.doubted = x.wrote(270, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(262, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(271, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        263,
+        272,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:319:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:320:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(264, h === place(x))) return // another node runs it
-  state.own = x.wrote(265, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(266, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(273, h === place(x))) return // another node runs it
+  state.own = x.wrote(274, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(275, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:330)
+ * (spec/cluster/controller/transition.mu:331)
  */
 function fire(x: ControllerWork, id: number): void {
   const { self, state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:331:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:332:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:333:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:334:59'))
         : false,
   )
-  if (x.asked(267, hostOf(step) === null || unreachable)) {
+  if (x.asked(276, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(268, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(277, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      269,
+      278,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:340:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:341:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(270, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(279, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3858,8 +4043,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h3, job: job2 } = it2
       setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
       commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(271, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(272, withoutMonitor(state.own, job2))
+      if (!x.asked(280, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(281, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -3873,11 +4058,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h5, name: name3 } = it2
       const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(273, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(282, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(274, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(283, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          275,
+          284,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -3892,8 +4077,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
-      if (x.asked(276, state.exposed)) {
-        if (x.asked(277, h6 === place(x))) {
+      if (x.asked(285, state.exposed)) {
+        if (x.asked(286, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3903,23 +4088,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h7 } = it2
       state.replica = x.wrote(
-        278,
+        287,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h7,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:374:52')),
-                'spec/cluster/controller/transition.mu:374:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h7, 'spec/cluster/controller/transition.mu:375:52')),
+                'spec/cluster/controller/transition.mu:375:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(279, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(280, true)
+      if (!x.asked(288, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(289, true)
       x.emit(Departing$({
         kind: 'Departing',
         vacant: size(activeIn(state.own)) === 0 &&
@@ -3936,41 +4121,41 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:385 */
+/** spec/cluster/controller/transition.mu:386 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(281, host === place(x))) {
-    state.own = x.wrote(282, withFailuresCleared(state.own, name2))
+  if (x.asked(290, host === place(x))) {
+    state.own = x.wrote(291, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:390 */
+/** spec/cluster/controller/transition.mu:391 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(283, host === place(x))) {
-    state.own = x.wrote(284, withoutHistory(state.own, name2))
+  if (x.asked(292, host === place(x))) {
+    state.own = x.wrote(293, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:398)
+ * (spec/cluster/controller/transition.mu:399)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(285, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(294, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(286, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(295, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -3983,19 +4168,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:195) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:196) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:197) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:198) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:199)
+ * (spec/cluster/controller.mu:200)
  */
 function idle(x: ControllerReading): boolean {
   const { state } = x
@@ -4009,17 +4194,17 @@ function idle(x: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:209) */
+/** The cluster properties. (spec/cluster/controller.mu:210) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:211) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:212) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:213 */
+/** spec/cluster/controller.mu:214 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
@@ -4043,9 +4228,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:315) */
+/** A host's history in the replica. (spec/cluster/controller.mu:316) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '315:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '316:58'))
 }
 
 /**
@@ -4067,15 +4252,15 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
 
 /**
  * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
- * (spec/cluster/controller/requests.mu:144)
+ * (spec/cluster/controller/requests.mu:145)
  */
 function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolean {
   const { state } = x
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:147:24'),
-    'spec/cluster/controller/requests.mu:147:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:148:24'),
+    'spec/cluster/controller/requests.mu:148:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -4213,7 +4398,7 @@ function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet
     : emptySet<NodeId>()
 }
 
-/** spec/cluster/controller/failed-plans.mu:23 */
+/** spec/cluster/controller/failed-plans.mu:27 */
 function lacksPlan({ state }: ControllerReading): boolean {
   return state.planFailed || size(state.unableToPlan) !== 0
 }
@@ -4302,23 +4487,23 @@ function planInput(x: ControllerReading): PlanInput {
 
 /**
  * A timeout that is not positive counts as that of an operation without one.
- * (spec/cluster/controller/transition.mu:282)
+ * (spec/cluster/controller/transition.mu:283)
  */
 function fencingTimeout(x: ControllerReading): number {
   const given2 = durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000))
   return given2 > 0 ? given2 : defaultOperationTimeout
 }
 
-/** spec/cluster/controller/transition.mu:287 */
+/** spec/cluster/controller/transition.mu:288 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:289:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:290:13').name,
     action,
     timeout: fencingTimeout(x),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:292:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:293:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -4330,7 +4515,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:298)
+ * (spec/cluster/controller/transition.mu:299)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -4426,7 +4611,7 @@ const sites: readonly Site[] = [
   /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 28, column: 7, text: 'unsavedSighting := Some(ring.seq)', field: 'unsavedSighting' },
   /* 56 */ { kind: 'if', file: 'spec/cluster/controller/sightings.mu', line: 31, column: 8, text: 'unsavedSighting != None and not ringNodesOf(replica.cluster) subset members' },
   /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 32, column: 7, text: 'reportAwaitsSave := true', field: 'reportAwaitsSave' },
-  /* 58 */ { kind: 'assign', file, line: 318, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 58 */ { kind: 'assign', file, line: 319, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 25, column: 18, text: 'from in keys(reports)' },
   /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 61 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 43, column: 12, text: 'mine != {} and not failed(job, ending) or isKnownFailure' },
@@ -4453,25 +4638,25 @@ const sites: readonly Site[] = [
   /* 82 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 83 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 8, text: 'self in nodes' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 61, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 64, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 82, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 83, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 117, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 136, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 137, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 171, column: 17, text: 'n in keys(reports)' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 176, column: 8, text: 'given.hosts != before.hosts' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 177, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 181, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 8, text: 'self in nodes' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 84, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 118, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 119, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 137, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 157, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 166, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 172, column: 17, text: 'n in keys(reports)' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 177, column: 8, text: 'given.hosts != before.hosts' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 179, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 183, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
   /* 104 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -4533,245 +4718,263 @@ const sites: readonly Site[] = [
   /* 162 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
   /* 163 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
   /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 28, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 8, text: 'isFallback' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 37, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 27, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 28, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 34, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 38, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 39, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 40, column: 12, text: 'unableToPlan == {}' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 53, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 54, column: 8, text: 'phase == Acting' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 60, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 63, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 64, column: 5, text: 'delays := {}', field: 'delays' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 65, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 67, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 198 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
-  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 205 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 210 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 215 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 217 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 225 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
-  /* 226 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'planned == None' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'plan.begins' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket]' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'vacant[ticket] and not done' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 255 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 256 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
-  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 267 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 268 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 273 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 364, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 276 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 369, column: 29, text: 'exposed' },
-  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 369, column: 43, text: 'Some(h) == place()' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 376, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'released := true', field: 'released' },
-  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 388, column: 8, text: 'Some(host) == place()' },
-  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 388, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 286 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 287 */ { kind: 'assign', file, line: 217, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 288 */ { kind: 'assign', file, line: 218, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 289 */ { kind: 'assign', file, line: 220, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'self in keys(reports)' },
-  /* 303 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 308 */ { kind: 'where', file, line: 229, column: 41, text: 'theirs == ring and from in members' },
-  /* 309 */ { kind: 'assign', file, line: 230, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 310 */ { kind: 'if', file, line: 231, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 311 */ { kind: 'if', file, line: 232, column: 12, text: 'members subset keys(reports)' },
-  /* 312 */ { kind: 'where', file, line: 234, column: 44, text: 'theirs == ring' },
-  /* 313 */ { kind: 'assign', file, line: 234, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 314 */ { kind: 'where', file, line: 235, column: 34, text: 'theirs == ring' },
-  /* 315 */ { kind: 'assign', file, line: 235, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 316 */ { kind: 'where', file, line: 236, column: 40, text: 'theirs == ring' },
-  /* 317 */ { kind: 'assign', file, line: 236, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 318 */ { kind: 'where', file, line: 237, column: 35, text: 'theirs == ring' },
-  /* 319 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
-  /* 320 */ { kind: 'assign', file, line: 238, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 321 */ { kind: 'where', file, line: 239, column: 28, text: 'from in keys(reports)' },
-  /* 322 */ { kind: 'assign', file, line: 239, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 323 */ { kind: 'where', file, line: 240, column: 42, text: 'from in keys(reports)' },
-  /* 324 */ { kind: 'assign', file, line: 240, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 325 */ { kind: 'where', file, line: 245, column: 35, text: 'done and from in keys(reports)' },
-  /* 326 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 327 */ { kind: 'if', file, line: 247, column: 12, text: 'from in roleReports and node != from' },
-  /* 328 */ { kind: 'assign', file, line: 248, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 329 */ { kind: 'if', file, line: 250, column: 12, text: 'from == self' },
-  /* 330 */ { kind: 'assign', file, line: 250, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 331 */ { kind: 'where', file, line: 252, column: 42, text: 'theirs == ring' },
-  /* 332 */ { kind: 'where', file, line: 253, column: 42, text: 'theirs == ring' },
-  /* 333 */ { kind: 'if', file, line: 253, column: 63, text: 'fencer == self' },
-  /* 334 */ { kind: 'where', file, line: 256, column: 30, text: 'from in keys(reports)' },
-  /* 335 */ { kind: 'where', file, line: 266, column: 35, text: 'done' },
-  /* 336 */ { kind: 'where', file, line: 267, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 337 */ { kind: 'assign', file, line: 268, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 338 */ { kind: 'where', file, line: 271, column: 34, text: 'done' },
-  /* 339 */ { kind: 'where', file, line: 272, column: 28, text: 'not unfencingFailed' },
-  /* 340 */ { kind: 'assign', file, line: 273, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 341 */ { kind: 'where', file, line: 277, column: 28, text: 'from in keys(reports)' },
-  /* 342 */ { kind: 'assign', file, line: 278, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 343 */ { kind: 'where', file, line: 281, column: 42, text: 'theirs == ring' },
-  /* 344 */ { kind: 'where', file, line: 282, column: 42, text: 'theirs == ring' },
-  /* 345 */ { kind: 'if', file, line: 282, column: 63, text: 'fencer == self' },
-  /* 346 */ { kind: 'where', file, line: 285, column: 30, text: 'from in keys(reports)' },
-  /* 347 */ { kind: 'if', file, line: 287, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 348 */ { kind: 'assign', file, line: 289, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 349 */ { kind: 'assign', file, line: 292, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 350 */ { kind: 'where', file, line: 294, column: 42, text: 'theirs == ring' },
-  /* 351 */ { kind: 'where', file, line: 295, column: 35, text: 'theirs == ring' },
-  /* 352 */ { kind: 'where', file, line: 297, column: 40, text: 'theirs == ring' },
-  /* 353 */ { kind: 'assign', file, line: 306, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 354 */ { kind: 'assign', file, line: 307, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 355 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 356 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 357 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 358 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 359 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 360 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 361 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 362 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 363 */ { kind: 'when', file, line: 327, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 364 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 365 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
-  /* 366 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 367 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 368 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 369 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 88, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 370 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 89, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 371 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 90, column: 8, text: 'phase == Acting' },
-  /* 372 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 373 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 96, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 374 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 97, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 375 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 103, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 376 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 377 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 378 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 379 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 382 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 386 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 387 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
-  /* 388 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 389 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 390 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
-  /* 392 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 394 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 401 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 49, column: 8, text: 'dissenter != None' },
-  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 165 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 168 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 8, text: 'phase == Acting' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 69, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 70, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 71, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 72, column: 5, text: 'delays := {}', field: 'delays' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 73, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 75, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 76, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 66, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 68, column: 8, text: 'not armed(urgency)' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 70, column: 8, text: 'not armed(ticketWait)' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
+  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
+  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and not underWay()' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 213 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 88, column: 11, text: 'aborted and not underWay()' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 89, column: 8, text: 'aborted' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'due := {}', field: 'due' },
+  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 217 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 93, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 218 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 96, column: 11, text: 'next != []' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 103, column: 10, text: 'size(absent) >= size(members)' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'due := {}', field: 'due' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 121, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 132, column: 21, text: 'isFull(h)' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 132, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 225 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 140, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 142, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 151, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 233 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 169, column: 11, text: 'unblockedLasting() != {}' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 190, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 191, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 192, column: 8, text: 'requests == {}' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 238 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'planned == None' },
+  /* 239 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'plan.begins' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 10, text: 'vacant[ticket]' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 10, text: 'vacant[ticket] and not done' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 272, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 308, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 268 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 8, text: 'h in remotes' },
+  /* 269 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'route != None' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 273 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 323, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 325, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 337, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 339, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 350, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 351, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 361, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 364, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 365, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 285 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 370, column: 29, text: 'exposed' },
+  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 370, column: 43, text: 'Some(h) == place()' },
+  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 375, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 377, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 289 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 378, column: 9, text: 'released := true', field: 'released' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 389, column: 8, text: 'Some(host) == place()' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 389, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 394, column: 8, text: 'Some(host) == place()' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 394, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 401, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 295 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 403, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 296 */ { kind: 'assign', file, line: 218, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 297 */ { kind: 'assign', file, line: 219, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 298 */ { kind: 'assign', file, line: 221, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'companions := companions & along', field: 'companions' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := {}', field: 'members' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'members := all', field: 'members' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 8, text: 'not established' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 311 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 8, text: 'self in keys(reports)' },
+  /* 312 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 216, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 317 */ { kind: 'where', file, line: 230, column: 41, text: 'theirs == ring and from in members' },
+  /* 318 */ { kind: 'assign', file, line: 231, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 319 */ { kind: 'if', file, line: 232, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 320 */ { kind: 'if', file, line: 233, column: 12, text: 'members subset keys(reports)' },
+  /* 321 */ { kind: 'where', file, line: 235, column: 44, text: 'theirs == ring' },
+  /* 322 */ { kind: 'assign', file, line: 235, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 323 */ { kind: 'where', file, line: 236, column: 34, text: 'theirs == ring' },
+  /* 324 */ { kind: 'assign', file, line: 236, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 325 */ { kind: 'where', file, line: 237, column: 40, text: 'theirs == ring' },
+  /* 326 */ { kind: 'assign', file, line: 237, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 327 */ { kind: 'where', file, line: 238, column: 35, text: 'theirs == ring' },
+  /* 328 */ { kind: 'where', file, line: 239, column: 40, text: 'theirs == ring' },
+  /* 329 */ { kind: 'assign', file, line: 239, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 330 */ { kind: 'where', file, line: 240, column: 28, text: 'from in keys(reports)' },
+  /* 331 */ { kind: 'assign', file, line: 240, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 332 */ { kind: 'where', file, line: 241, column: 42, text: 'from in keys(reports)' },
+  /* 333 */ { kind: 'assign', file, line: 241, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 334 */ { kind: 'where', file, line: 246, column: 35, text: 'done and from in keys(reports)' },
+  /* 335 */ { kind: 'assign', file, line: 247, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 336 */ { kind: 'if', file, line: 248, column: 12, text: 'from in roleReports and node != from' },
+  /* 337 */ { kind: 'assign', file, line: 249, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 338 */ { kind: 'if', file, line: 251, column: 12, text: 'from == self' },
+  /* 339 */ { kind: 'assign', file, line: 251, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 340 */ { kind: 'where', file, line: 253, column: 42, text: 'theirs == ring' },
+  /* 341 */ { kind: 'where', file, line: 254, column: 42, text: 'theirs == ring' },
+  /* 342 */ { kind: 'if', file, line: 254, column: 63, text: 'fencer == self' },
+  /* 343 */ { kind: 'where', file, line: 257, column: 30, text: 'from in keys(reports)' },
+  /* 344 */ { kind: 'where', file, line: 267, column: 35, text: 'done' },
+  /* 345 */ { kind: 'where', file, line: 268, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 346 */ { kind: 'assign', file, line: 269, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 347 */ { kind: 'where', file, line: 272, column: 34, text: 'done' },
+  /* 348 */ { kind: 'where', file, line: 273, column: 28, text: 'not unfencingFailed' },
+  /* 349 */ { kind: 'assign', file, line: 274, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 350 */ { kind: 'where', file, line: 278, column: 28, text: 'from in keys(reports)' },
+  /* 351 */ { kind: 'assign', file, line: 279, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 352 */ { kind: 'where', file, line: 282, column: 42, text: 'theirs == ring' },
+  /* 353 */ { kind: 'where', file, line: 283, column: 42, text: 'theirs == ring' },
+  /* 354 */ { kind: 'if', file, line: 283, column: 63, text: 'fencer == self' },
+  /* 355 */ { kind: 'where', file, line: 286, column: 30, text: 'from in keys(reports)' },
+  /* 356 */ { kind: 'if', file, line: 288, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 357 */ { kind: 'assign', file, line: 290, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 358 */ { kind: 'assign', file, line: 293, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 359 */ { kind: 'where', file, line: 295, column: 42, text: 'theirs == ring' },
+  /* 360 */ { kind: 'where', file, line: 296, column: 35, text: 'theirs == ring' },
+  /* 361 */ { kind: 'where', file, line: 298, column: 40, text: 'theirs == ring' },
+  /* 362 */ { kind: 'assign', file, line: 307, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 363 */ { kind: 'assign', file, line: 308, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 364 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 365 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 366 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 367 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 368 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 369 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 370 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 371 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 372 */ { kind: 'when', file, line: 328, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 373 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 374 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
+  /* 375 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 376 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 377 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 378 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 89, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 379 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 90, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 380 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'phase == Acting' },
+  /* 381 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 97, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 383 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 98, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 385 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 53, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 55, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 388 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 61, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 389 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 390 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 67, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 391 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 69, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 392 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 393 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 78, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 395 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 94, column: 8, text: 'without != inGracePeriod' },
+  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 98, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 400 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
+  /* 401 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 402 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 406 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 407 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 408 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 410 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 44, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 412 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 45, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 413 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 47, column: 8, text: 'usesTickets or afterHalt' },
+  /* 414 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 48, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 15, text: 'usesTickets' },
+  /* 416 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 56, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 90, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 8, text: 'planFailed' },
+  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 33, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 421 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4895,13 +5098,15 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'dissenter', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
     { name: 'planFailed', shape: { kind: 'bool' }, durable: false },
     { name: 'unableToPlan', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'followsFallback', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'delayedPlan', shape: DelayedPlanShape, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:76 */
+/** spec/cluster/controller.mu:77 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -4935,6 +5140,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Answer
     | ClockRead
     | ActiveSinceBoot
+    | PlanDelayed
+    | PlanArrived
+    | LeaseExpired
+    | GrantInDoubt
     | ProtocolAgreed,
   emits: Announce
     | Execute
@@ -4953,6 +5162,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | PlansDiffer
     | PlanFailed
     | FallbackBegun
+    | AbandonPlan
     | RemotesSettled
     | RosterIs
     | FencingNeeded
@@ -4966,13 +5176,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | TargetRuns
     | NodelistShared
     | Reappeared
-    | RenewRing,
+    | RenewRing
+    | WatchGrants,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'ca52c3889502e2d0d82a846d5a087b1d5612a10afac36ce1bcab392cdf785e70',
+  hash: '95a0fc1a734ccd58cf6392c4c1858c5f4f1a358269714a91cba7ba894a52d332',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -4982,6 +5193,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     { kind: 'record', name: 'nextReading', tag: true, fields: [] },
     { kind: 'record', name: 'promotionPause', tag: true, fields: [] },
     { kind: 'record', name: 'ringRenewal', tag: true, fields: [] },
+    { kind: 'record', name: 'ticketWait', tag: true, fields: [] },
+    { kind: 'record', name: 'planWait', tag: true, fields: [] },
+    { kind: 'record', name: 'urgency', tag: true, fields: [] },
+    { kind: 'record', name: 'planPause', tag: true, fields: [] },
   ],
   receives: [],
   hears: [
@@ -5017,6 +5232,10 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AnswerShape,
     ClockReadShape,
     ActiveSinceBootShape,
+    PlanDelayedShape,
+    PlanArrivedShape,
+    LeaseExpiredShape,
+    GrantInDoubtShape,
     ProtocolAgreedShape,
   ],
   sends: [],
@@ -5038,6 +5257,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     PlansDifferShape,
     PlanFailedShape,
     FallbackBegunShape,
+    AbandonPlanShape,
     RemotesSettledShape,
     RosterIsShape,
     FencingNeededShape,
@@ -5052,6 +5272,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     NodelistSharedShape,
     ReappearedShape,
     RenewRingShape,
+    WatchGrantsShape,
   ],
   sites,
   rules,

@@ -847,7 +847,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '13561469263b35b0878d9cae91a4c8c586c4b5a999bbc41850edd4d30fe81ccc',
+  hash: 'c702e9aed2936b2b6b0edec73cb266f2adf8a4fcf1126f942ce000b55e36385a',
   config: settings.fields,
   phases: [],
   state: rules.state,

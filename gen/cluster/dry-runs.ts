@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'afa82af32915274de84e43a51ab65751217cf411e57013f8af9a009937d2619f',
+  hash: 'c88c5c535864917fe65f19890726b69239031072ca5eb5b24544bf9e85002fe1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -477,7 +477,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b39b9a170e0367bbc4c94e3170f752459e22eb44df37b7d571cc51278dcc448e',
+  hash: 'e6624ed6e1e6e64083d2d51baa4412be58fd4268fcc7ed28562cd027eb94d97d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '6fca8f9d113217ac2bd2a6b6e61d0650a8e295b003358995ee49cf4849c81d1d',
+  hash: 'd39047aa0e25803f48a96204e8b949a413a8d181c4f8a3de004ca145ca9af7a8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1399,7 +1399,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'eaf4d555420a1ba1c47b4d2a953a40a9b06f5d66529a1a5532a1608a8c83ba9d',
+  hash: '5eb2e98b55296fba4bf81d2e629b9f1f40bec0e04d2bfcb3c05cb5f06b13231f',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

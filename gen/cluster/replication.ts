@@ -595,7 +595,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '853f89df1c0fa49322c0e6ef6d0e35053b4ef02d693ec0bc62456e5f633f479a',
+  hash: 'de618949e08c1c1b13baa4831e36c3d7bf0253b2853d2114267c0ae3b201fae6',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -1621,7 +1621,7 @@ function adoptCommitState(x: ReplicatorWork): void {
   } else {
     let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:107:20'), {
       usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:108:17'),
-      restored: holders.items.some(one3 => one3.restored),
+      restored: states.items.some(one3 => one3.restored),
     })
     for (const one4 of states.items) {
       if (x.asked(51, older(merged.committed, one4.committed))) {
@@ -1634,17 +1634,19 @@ function adoptCommitState(x: ReplicatorWork): void {
 }
 
 /**
- * A failover must not wait for this save, which is why `restored` exists.
- * (spec/cluster/replication/commits.mu:119)
+ * A failover must not wait for this save, which is why `restored` exists. Only a ring of all nodes clears it: after a crash, a
+ * ring's number may be below that of an earlier one, on which an absent node has stored a change (see `totem/evs/reservation`).
+ * (spec/cluster/replication/commits.mu:120)
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
   if (x.asked(52, state.committing && state.hasQuorum)) {
-    storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored: false }))
+    const restored = ownCommitState(x).restored && !subset(ringNodesOf(configuration(x).cluster), state.replicas)
+    storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq, restored }))
   }
 }
 
-/** spec/cluster/replication/commits.mu:129 */
+/** spec/cluster/replication/commits.mu:131 */
 function reportRevision(x: ReplicatorWork): void {
   const { config, state } = x
   // the revision is committed or reported
@@ -1658,7 +1660,7 @@ function reportRevision(x: ReplicatorWork): void {
   }
 }
 
-/** spec/cluster/replication/commits.mu:135 */
+/** spec/cluster/replication/commits.mu:137 */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
   if (x.asked(56, same(state.replicas, setOf<NodeId>([self])))) {
@@ -1671,7 +1673,7 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
   }
 }
 
-/** spec/cluster/replication/commits.mu:143 */
+/** spec/cluster/replication/commits.mu:145 */
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Order): void {
   const { config, state } = x
   if (x.asked(57, changesConfiguration(order) && awaitsCommit(x))) {
@@ -1686,7 +1688,7 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Orde
   }
 }
 
-/** spec/cluster/replication/commits.mu:154 */
+/** spec/cluster/replication/commits.mu:156 */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
   state.storedRevisions = x.wrote(61, put(state.storedRevisions, member, theirs))
@@ -2192,7 +2194,7 @@ function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boole
     descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:95:45'))
 }
 
-/** spec/cluster/replication/commits.mu:127 */
+/** spec/cluster/replication/commits.mu:129 */
 function awaitsCommit(x: ReplicatorReading): boolean {
   const { state } = x
   return state.committing && !same(ownCommitState(x).committed, revision(x))
@@ -2353,19 +2355,19 @@ const sitesOfReplicator: readonly Site[] = [
   /* 49 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 8, text: 'not committing' },
   /* 50 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 104, column: 15, text: 'holders == []' },
   /* 51 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 112, column: 12, text: 'older(merged.committed, one.committed)' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 120, column: 8, text: 'committing and hasQuorum' },
-  /* 53 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 130, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 132, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 133, column: 8, text: 'config.awaitsSaves' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 136, column: 8, text: 'replicas == { self }' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 145, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 10, text: 'config.awaitsSaves' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 147, column: 15, text: 'revocationNeedsSave(order)' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 155, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
-  /* 62 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 156, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 160, column: 10, text: 'not older(theirs, one.revision)' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 162, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 121, column: 8, text: 'committing and hasQuorum' },
+  /* 53 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 132, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 134, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 135, column: 8, text: 'config.awaitsSaves' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 138, column: 8, text: 'replicas == { self }' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 146, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 147, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 148, column: 10, text: 'config.awaitsSaves' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 149, column: 15, text: 'revocationNeedsSave(order)' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 157, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 62 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 158, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 162, column: 10, text: 'not older(theirs, one.revision)' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 164, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
   /* 65 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 19, column: 5, text: 'unsavedRevisions := append(unsavedRevisions, revision())', field: 'unsavedRevisions' },
   /* 66 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 27, column: 5, text: 'unsavedRevocations := append(unsavedRevocations, request)', field: 'unsavedRevocations' },
   /* 67 */ { kind: 'assign', file: 'spec/cluster/replication/slow-saves.mu', line: 46, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
@@ -2589,7 +2591,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '1e866520fe09744cb1da6f0a91ab20ee5598c6a0297c1daf3bd4af650e1db0eb',
+  hash: 'a305bcc84347a95e6b9c8b3ef2597f7aceb5c4bd6910ef70de9211c858cd762b',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -25,7 +25,7 @@ export type Revision = Rec & { readonly ring: Ring; readonly epoch: number }
 /**
  * A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows all members of
  * a ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
- * `restored`: it was read from disk since then, so a crash may have lost a later `usedOn`.
+ * `restored`: a member has read its state from disk since the last ring of all nodes, so a crash may have lost a later ring.
  * (spec/cluster/revisions.mu:36)
  */
 export type CommitState = Rec & {

@@ -36,7 +36,10 @@ import {
   AnnouncedShape,
   type CibWord,
   CibWordShape,
+  type MessageQueued,
+  MessageQueuedShape,
 } from '../cluster/messages.ts'
+import { type PayloadQueued, PayloadQueuedShape } from '../totem/delivery-queue.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type Deliver,
@@ -57,6 +60,7 @@ const file = 'spec/cluster/stacks.mu'
 const { div, int, min, mod, range, sum, valueAt } = partialOps(file)
 
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
+const MessageQueued$ = maker<MessageQueued>('kind', 'msg')
 const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
@@ -74,38 +78,38 @@ export const mostParts: number = 10000
 
 /**
  * Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes.
- * (spec/cluster/stacks.mu:33)
+ * (spec/cluster/stacks.mu:34)
  */
 export function written(word: CibWord): string {
   return external('cluster/stacks.written', word)
 }
 
-/** spec/cluster/stacks.mu:34 */
+/** spec/cluster/stacks.mu:35 */
 export function read(body2: string): List<CibWord> {
   return external('cluster/stacks.read', body2)
 }
 
-/** spec/cluster/stacks.mu:35 */
+/** spec/cluster/stacks.mu:36 */
 export function sizeOf(body2: string): number {
   return external('cluster/stacks.sizeOf', body2)
 }
 
 /**
  * The bytes from offset `from` up to `upTo`, or up to the end if that comes first.
- * (spec/cluster/stacks.mu:37)
+ * (spec/cluster/stacks.mu:38)
  */
 export function cut(body2: string, from2: number, upTo: number): string {
   return external('cluster/stacks.cut', body2, from2, upTo)
 }
 
-/** spec/cluster/stacks.mu:38 */
+/** spec/cluster/stacks.mu:39 */
 export function joined(parts: List<string>): string {
   return external('cluster/stacks.joined', parts)
 }
 
 /**
  * The machine whose durable state this message vouches for. Later messages may overtake it.
- * (spec/cluster/stacks.mu:50)
+ * (spec/cluster/stacks.mu:51)
  */
 export function savedBefore(msg: CibWord): string | null {
   if (msg.kind === 'Noted') return 'Controller'
@@ -160,17 +164,18 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('Regular', () => x => onRegular(x))
     .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
+    .with('PayloadQueued', () => (x, { body }) => onPayloadQueued(x, body as PayloadQueued))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/stacks.mu:72 */
+/** spec/cluster/stacks.mu:73 */
 function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
   const { config, state } = x
   const owner = savedBefore(msg)
   matched: {
     if (owner !== null) {
       if (x.asked(6, config.awaitsSaves)) {
-        const number2 = int(min(union(keysOf(state.unsaved), setOf<number>([0])), '74:20') - 1, '74:20')
+        const number2 = int(min(union(keysOf(state.unsaved), setOf<number>([0])), '75:20') - 1, '75:20')
         state.unsaved = x.wrote(7, put(state.unsaved, number2, msg))
         x.emit(AwaitSave$({ kind: 'AwaitSave', owner, number: number2 }))
         break matched
@@ -183,21 +188,21 @@ function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
   }
 }
 
-/** spec/cluster/stacks.mu:81 */
+/** spec/cluster/stacks.mu:82 */
 function onSaveEnded(x: ControllerWordsWork, { number: number2 }: SaveEnded): void {
   const { state } = x
   if (!x.asked(8, has(state.unsaved, number2))) return x.refuse(8) // another machine waits for it
-  multicastMessage(x, valueAt(state.unsaved, number2, '83:22'))
+  multicastMessage(x, valueAt(state.unsaved, number2, '84:22'))
   state.unsaved = x.wrote(9, dropKeys(state.unsaved, setOf<number>([number2])))
 }
 
-/** spec/cluster/stacks.mu:102 */
+/** spec/cluster/stacks.mu:103 */
 function onRegular(x: ControllerWordsWork): void {
   const { state } = x
   state.begun = x.wrote(10, emptyMap<NodeId, List<string>>())
 }
 
-/** spec/cluster/stacks.mu:103 */
+/** spec/cluster/stacks.mu:104 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   // the message is not for the controllers' group
   if (!x.asked(11, payload.kind === 'GroupMcast')) return x.refuse(11)
@@ -207,30 +212,43 @@ function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): vo
     if (x.asked(13, pid < mostParts)) {
       deliverBody(x, body2, peer)
     } else {
-      assemble(x, body2, mod(pid, mostParts, '109:22'), div(pid, mostParts, '109:41'), peer)
+      assemble(x, body2, mod(pid, mostParts, '110:22'), div(pid, mostParts, '110:41'), peer)
     }
   } else {}
 }
 
-/** spec/cluster/stacks.mu:86 */
+/** spec/cluster/stacks.mu:113 */
+function onPayloadQueued(x: ControllerWordsWork, { payload }: PayloadQueued): void {
+  if (!x.asked(14, payload.kind === 'GroupMcast')) return x.refuse(14) // it is no whole message of a controller
+  if (payload.kind === 'GroupMcast') {
+    const { group, pid, body: body2 } = payload
+    // it is no whole message of a controller
+    if (!x.asked(15, group === controllers && pid < mostParts)) return x.refuse(15)
+    for (const msg of read(body2).items) {
+      x.emit(MessageQueued$({ kind: 'MessageQueued', msg }))
+    }
+  } else {}
+}
+
+/** spec/cluster/stacks.mu:87 */
 function multicastMessage(x: ControllerWordsWork, msg: CibWord): void {
   const { config } = x
   const body2 = written(msg)
-  const count = int(div(int(sizeOf(body2) - 1, '88:18'), config.largestPart, '88:17') + 1, '88:17')
+  const count = int(div(int(sizeOf(body2) - 1, '89:18'), config.largestPart, '89:17') + 1, '89:17')
   if (x.asked(0, count === 1)) {
     multicastBody(x, 1, body2)
   } else {
-    for (const i of range(0, int(count - 1, '92:22'), '92:16').items) {
+    for (const i of range(0, int(count - 1, '93:22'), '93:16').items) {
       multicastBody(
         x,
-        int(int(count * mostParts, '94:23') + i, '94:23'),
-        cut(body2, int(i * config.largestPart, '94:56'), int(int(i + 1, '94:81') * config.largestPart, '94:80')),
+        int(int(count * mostParts, '95:23') + i, '95:23'),
+        cut(body2, int(i * config.largestPart, '95:56'), int(int(i + 1, '95:81') * config.largestPart, '95:80')),
       )
     }
   }
 }
 
-/** spec/cluster/stacks.mu:98 */
+/** spec/cluster/stacks.mu:99 */
 function multicastBody(x: ControllerWordsWork, pid: number, body2: string): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -238,22 +256,22 @@ function multicastBody(x: ControllerWordsWork, pid: number, body2: string): void
   }))
 }
 
-/** Adds a fragment, and delivers the message after the last one. (spec/cluster/stacks.mu:113) */
+/** Adds a fragment, and delivers the message after the last one. (spec/cluster/stacks.mu:119) */
 function assemble(x: ControllerWordsWork, body2: string, index: number, count: number, peer: NodeId): void {
   const { state } = x
   const before2 = index === 0 ? List.of<string>() : get(state.begun, peer) ?? List.of<string>()
   state.begun = x.wrote(1, dropKeys(state.begun, setOf<NodeId>([peer])))
   if (!x.asked(2, size(before2) === index && index < count)) return // the first fragments were sent on another ring
   // the message exceeds the size limit
-  if (!x.asked(3, sum(before2.items.map(one => sizeOf(one)), '117:10') < largestControllerMessage)) return
-  if (x.asked(4, int(index + 1, '118:8') < count)) {
+  if (!x.asked(3, sum(before2.items.map(one => sizeOf(one)), '123:10') < largestControllerMessage)) return
+  if (x.asked(4, int(index + 1, '124:8') < count)) {
     state.begun = x.wrote(5, put(state.begun, peer, append(before2, body2)))
   } else {
     deliverBody(x, joined(append(before2, body2)), peer)
   }
 }
 
-/** spec/cluster/stacks.mu:124 */
+/** spec/cluster/stacks.mu:130 */
 function deliverBody(x: ControllerWordsWork, body2: string, peer: NodeId): void {
   for (const msg of read(body2).items) {
     x.emit(Announced$({ kind: 'Announced', word: msg, from: peer }))
@@ -273,20 +291,22 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 89, column: 8, text: 'count == 1' },
-  /* 1 */ { kind: 'assign', file, line: 115, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
-  /* 2 */ { kind: 'when', file, line: 116, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
-  /* 3 */ { kind: 'when', file, line: 117, column: 10, text: 'sum(sizeOf(one) for one in before) < largestControllerMessage', reason: 'the message exceeds the size limit' },
-  /* 4 */ { kind: 'if', file, line: 118, column: 8, text: 'index + 1 < count' },
-  /* 5 */ { kind: 'assign', file, line: 119, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
-  /* 6 */ { kind: 'where', file, line: 73, column: 44, text: 'config.awaitsSaves' },
-  /* 7 */ { kind: 'assign', file, line: 75, column: 7, text: 'unsaved[number] := msg', field: 'unsaved' },
-  /* 8 */ { kind: 'when', file, line: 82, column: 10, text: 'number in unsaved', reason: 'another machine waits for it' },
-  /* 9 */ { kind: 'assign', file, line: 84, column: 5, text: 'unsaved := unsaved - { number }', field: 'unsaved' },
-  /* 10 */ { kind: 'assign', file, line: 102, column: 16, text: 'begun := {}', field: 'begun' },
-  /* 11 */ { kind: 'when', file, line: 104, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
-  /* 12 */ { kind: 'when', file, line: 104, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
-  /* 13 */ { kind: 'if', file, line: 106, column: 8, text: 'pid < mostParts' },
+  /* 0 */ { kind: 'if', file, line: 90, column: 8, text: 'count == 1' },
+  /* 1 */ { kind: 'assign', file, line: 121, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
+  /* 2 */ { kind: 'when', file, line: 122, column: 10, text: 'size(before) == index and index < count', reason: 'the first fragments were sent on another ring' },
+  /* 3 */ { kind: 'when', file, line: 123, column: 10, text: 'sum(sizeOf(one) for one in before) < largestControllerMessage', reason: 'the message exceeds the size limit' },
+  /* 4 */ { kind: 'if', file, line: 124, column: 8, text: 'index + 1 < count' },
+  /* 5 */ { kind: 'assign', file, line: 125, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
+  /* 6 */ { kind: 'where', file, line: 74, column: 44, text: 'config.awaitsSaves' },
+  /* 7 */ { kind: 'assign', file, line: 76, column: 7, text: 'unsaved[number] := msg', field: 'unsaved' },
+  /* 8 */ { kind: 'when', file, line: 83, column: 10, text: 'number in unsaved', reason: 'another machine waits for it' },
+  /* 9 */ { kind: 'assign', file, line: 85, column: 5, text: 'unsaved := unsaved - { number }', field: 'unsaved' },
+  /* 10 */ { kind: 'assign', file, line: 103, column: 16, text: 'begun := {}', field: 'begun' },
+  /* 11 */ { kind: 'when', file, line: 105, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 12 */ { kind: 'when', file, line: 105, column: 57, text: 'group == controllers', reason: 'the message is not for the controllers\' group' },
+  /* 13 */ { kind: 'if', file, line: 107, column: 8, text: 'pid < mostParts' },
+  /* 14 */ { kind: 'when', file, line: 114, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
+  /* 15 */ { kind: 'when', file, line: 114, column: 57, text: 'group == controllers and pid < mostParts', reason: 'it is no whole message of a controller' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -307,25 +327,25 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
  * Carries the controllers' messages as CPG multicasts. A large message, such as a CIB, is fragmented, and takes the position of its
  * last fragment in the total order. If the ring ends before that, the message is lost, as any message may be in a membership change.
  * `WordsInParts` (cluster/models/fragmentation) checks that fragments of different messages are never combined (`neverMixed`).
- * (spec/cluster/stacks.mu:59)
+ * (spec/cluster/stacks.mu:60)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState, {
-  hears: Announce | SaveEnded | Regular | Deliver,
-  emits: Multicast | Announced | AwaitSave,
+  hears: Announce | SaveEnded | Regular | Deliver | PayloadQueued,
+  emits: Multicast | Announced | AwaitSave | MessageQueued,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '76b72ff23edd61aa50a05f87926ccce402ba12e634d22a7a4e772e6e460319df',
+  hash: '89137df2e4c5961de9b1e5d0670b93180815430fb22b75d9c6d0c8b6ad707016',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [AnnounceShape, SaveEndedShape, RegularShape, DeliverShape],
+  hears: [AnnounceShape, SaveEndedShape, RegularShape, DeliverShape, PayloadQueuedShape],
   sends: [],
-  emits: [MulticastShape, AnnouncedShape, AwaitSaveShape],
+  emits: [MulticastShape, AnnouncedShape, AwaitSaveShape, MessageQueuedShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -285,7 +285,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: 'cef43cb0382dd4e480a06194506973a2a6d861d4397b80619c4a3543f943f9e0',
+  hash: '874ba40a6057b65c7aae7c6692a358c579cf78c93b58ec9832ced797410f3acd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: '4a4ee39db0ff4f523d6a16aea4ddefb9b119eb3ba4222f1726a0dfcc9103b82f',
+  hash: '4ed3f50335469e21f901ea5f1b14c38c980a72af3fd98308a9ec16c52c45cfac',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../src/core/machine.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import type { Rec, SortedSet } from '../../src/core/value.ts'
-import { type Mcasted, McastedShape, type Ring, RingShape } from '../totem/types.ts'
+import { type Mcasted, McastedShape, type Payload, PayloadShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
  * The queue between the ring and the machines above it, which lets the token circulate while the controller plans.
@@ -31,14 +31,23 @@ export type RingEvent =
 export type TakeDeliveries = Rec & { readonly kind: 'TakeDeliveries'; readonly count: number; readonly waited: number }
 
 /**
- * Internal: each event is passed on after all consequences of the previous one.
+ * Internal: this event is passed on after all consequences of the previous one.
  * (spec/totem/delivery-queue.mu:22)
  */
 export type Dequeued = Rec & { readonly kind: 'Dequeued'; readonly event: RingEvent }
 
 /**
- * To the runtime: this node must halt, because its queue has not advanced in time or is `full`.
+ * From a machine above: until the queue advances, show it each waiting payload that is not fragmented, with `PayloadQueued`.
  * (spec/totem/delivery-queue.mu:24)
+ */
+export type LookAhead = Rec & { readonly kind: 'LookAhead' }
+
+/** spec/totem/delivery-queue.mu:25 */
+export type PayloadQueued = Rec & { readonly kind: 'PayloadQueued'; readonly payload: Payload }
+
+/**
+ * To the runtime: this node must halt, because its queue has not advanced in time or is `full`.
+ * (spec/totem/delivery-queue.mu:27)
  */
 export type DeliveriesStalled = Rec & { readonly kind: 'DeliveriesStalled'; readonly full: boolean }
 
@@ -70,6 +79,15 @@ export const DequeuedShape: RecordShape = {
   name: 'Dequeued',
   tag: true,
   fields: [{ name: 'event', shape: RingEventShape }],
+}
+
+export const LookAheadShape: RecordShape = { kind: 'record', name: 'LookAhead', tag: true, fields: [] }
+
+export const PayloadQueuedShape: RecordShape = {
+  kind: 'record',
+  name: 'PayloadQueued',
+  tag: true,
+  fields: [{ name: 'payload', shape: PayloadShape }],
 }
 
 export const DeliveriesStalledShape: RecordShape = {

@@ -39,6 +39,10 @@ import {
   DeliveriesStalledShape,
   type Dequeued,
   DequeuedShape,
+  type LookAhead,
+  LookAheadShape,
+  type PayloadQueued,
+  PayloadQueuedShape,
   type RingEvent,
   RingEventShape,
   type TakeDeliveries,
@@ -150,6 +154,7 @@ const TransitionalEvent$ = maker<RingEvent>('kind', 'ring', 'members')
 const RegularEvent$ = maker<RingEvent>('kind', 'ring', 'members')
 const Packed$ = maker<Packed>('pieces', 'continues', 'bytes')
 const SendTogether$ = maker<SendTogether>('kind', 'before', 'alone', 'both', 'urgent')
+const PayloadQueued$ = maker<PayloadQueued>('kind', 'payload')
 const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
 const Straggling$ = maker<Straggling>('kind', 'now')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
@@ -231,6 +236,7 @@ export interface TotempgState {
   readonly last: Packed | null
   readonly undelivered: List<RingEvent>
   readonly undeliveredBytes: number
+  readonly looksAhead: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -251,6 +257,7 @@ function fresh(): TotempgState {
     last: null,
     undelivered: List.of<RingEvent>(),
     undeliveredBytes: 0,
+    looksAhead: false,
     armed: emptySet(),
   }
 }
@@ -266,6 +273,7 @@ function copy(state: TotempgState): Open<TotempgState> {
     last: state.last,
     undelivered: state.undelivered,
     undeliveredBytes: state.undeliveredBytes,
+    looksAhead: state.looksAhead,
     armed: state.armed,
   }
 }
@@ -276,6 +284,7 @@ function react(name: string): Reaction<TotempgWork> {
     .with('start', () => () => {})
     .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
     .with('Sequenced', () => (x, { body }) => onSequenced(x, body as Sequenced))
+    .with('LookAhead', () => x => onLookAhead(x))
     .with('TakeDeliveries', () => (x, { body }) => onTakeDeliveries(x, body as TakeDeliveries))
     .with('Dequeued', () => (x, { body }) => onDequeued(x, body as Dequeued))
     .with('deliveryStall', () => x => onDeliveryStall(x))
@@ -289,7 +298,7 @@ function react(name: string): Reaction<TotempgWork> {
 /** spec/totem/totempg.mu:74 */
 function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   const { config, state } = x
-  if (x.asked(25, config.wire)) {
+  if (x.asked(27, config.wire)) {
     sendBytes(x, encoded(payload))
   } else {
     x.emit(Send$({ kind: 'Send', body: Plain$({ kind: 'Plain', payload }), urgent: state.synchronising }))
@@ -299,28 +308,59 @@ function onMulticast(x: TotempgWork, { payload }: Multicast): void {
 /** The ring has sent the open packet, so no more messages can be added to it. (spec/totem/totempg.mu:109) */
 function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   const { config, state } = x
-  if (!x.asked(26, config.wire)) return x.refuse(26) // nothing is packed
-  if (!x.asked(27, state.last !== null)) return x.refuse(27) // another one
+  if (!x.asked(28, config.wire)) return x.refuse(28) // nothing is packed
+  if (!x.asked(29, state.last !== null)) return x.refuse(29) // another one
   const open = state.last
   if (open !== null) {
-    if (!x.asked(28, same(of2.body, body_(open)))) return x.refuse(28) // another one
-    state.last = x.wrote(29, null)
+    if (!x.asked(30, same(of2.body, body_(open)))) return x.refuse(30) // another one
+    state.last = x.wrote(31, null)
   } else {}
 }
 
-/** spec/totem/delivery-queue.mu:43 */
+/** spec/totem/delivery-queue.mu:48 */
+function onLookAhead(x: TotempgWork): void {
+  const { state } = x
+  if (!x.asked(32, !state.looksAhead)) return x.refuse(32) // all payloads have been shown
+  state.looksAhead = x.wrote(33, true)
+  for (const event of state.undelivered.items) {
+    showQueued(x, event)
+  }
+}
+
+/** spec/totem/delivery-queue.mu:58 */
 function onTakeDeliveries(x: TotempgWork, { count, waited }: TakeDeliveries): void {
   const { config, state } = x
-  if (!x.asked(30, size(state.undelivered) !== 0)) return x.refuse(30) // the queue is empty
-  for (const event of take(state.undelivered, count).items) {
-    state.undeliveredBytes = x.wrote(
-      31,
-      int(state.undeliveredBytes - bytesOf(event), 'spec/totem/delivery-queue.mu:46:27'),
-    )
-    x.emit(Dequeued$({ kind: 'Dequeued', event }))
+  if (!x.asked(34, size(state.undelivered) !== 0)) return x.refuse(34) // the queue is empty
+  state.looksAhead = x.wrote(35, false)
+  const taken = take(state.undelivered, count)
+  state.undelivered = x.wrote(36, drop(state.undelivered, count))
+  state.undeliveredBytes = x.wrote(
+    37,
+    size(state.undelivered) === 0
+      ? 0
+      : int(
+          state.undeliveredBytes - sum(taken.items.map(event => bytesOf(event)), 'spec/totem/delivery-queue.mu:63:77'),
+          'spec/totem/delivery-queue.mu:63:58',
+        ),
+  )
+  let isDirect: boolean = !state.synchronising
+  for (const event2 of taken.items) {
+    matched: {
+      if (event2.kind === 'MessageEvent') {
+        const { message } = event2
+        if (x.asked(38, isDirect)) {
+          passMessage(x, message)
+          break matched
+        }
+      }
+      {
+        isDirect = false as boolean
+        x.emit(Dequeued$({ kind: 'Dequeued', event: event2 }))
+        break matched
+      }
+    }
   }
-  state.undelivered = x.wrote(32, drop(state.undelivered, count))
-  if (x.asked(33, size(state.undelivered) === 0)) {
+  if (x.asked(39, size(state.undelivered) === 0)) {
     x.cancel(deliveryStall)
   } else {
     x.arm(
@@ -331,18 +371,18 @@ function onTakeDeliveries(x: TotempgWork, { count, waited }: TakeDeliveries): vo
           Math.max(
             0,
             int(
-              int(config.stallLimit * 2, 'spec/totem/delivery-queue.mu:53:60') - waited,
-              'spec/totem/delivery-queue.mu:53:60',
+              int(config.stallLimit * 2, 'spec/totem/delivery-queue.mu:78:60') - waited,
+              'spec/totem/delivery-queue.mu:78:60',
             ),
           ),
         ),
-        'spec/totem/delivery-queue.mu:53:7',
+        'spec/totem/delivery-queue.mu:78:7',
       ),
     )
   }
 }
 
-/** spec/totem/delivery-queue.mu:57 */
+/** spec/totem/delivery-queue.mu:82 */
 function onDequeued(x: TotempgWork, { event }: Dequeued): void {
   if (event.kind === 'MessageEvent') {
     const { message } = event
@@ -356,46 +396,46 @@ function onDequeued(x: TotempgWork, { event }: Dequeued): void {
   }
 }
 
-/** spec/totem/delivery-queue.mu:65 */
+/** spec/totem/delivery-queue.mu:90 */
 function onDeliveryStall(x: TotempgWork): void {
   x.emit(DeliveriesStalled$({ kind: 'DeliveriesStalled', full: false }))
 }
 
-/** spec/totem/totempg.mu:126 */
+/** spec/totem/totempg.mu:140 */
 function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   const { config } = x
-  if (x.asked(34, config.queues)) {
+  if (x.asked(40, config.queues)) {
     enqueue(x, MessageEvent$({ kind: 'MessageEvent', message: of2 }))
   } else {
     passMessage(x, of2)
   }
 }
 
-/** spec/totem/totempg.mu:169 */
+/** spec/totem/totempg.mu:183 */
 function onMoved(x: TotempgWork, { ring, members }: Moved): void {
   const { config } = x
-  if (x.asked(35, config.queues)) {
+  if (x.asked(41, config.queues)) {
     enqueue(x, TransitionalEvent$({ kind: 'TransitionalEvent', ring, members }))
   } else {
     x.emit(Transitional$({ kind: 'Transitional', ring, members }))
   }
 }
 
-/** The ring emits this after the last message of the old ring. (spec/totem/totempg.mu:177) */
+/** The ring emits this after the last message of the old ring. (spec/totem/totempg.mu:191) */
 function onInstalled(x: TotempgWork, { ring, members }: Installed): void {
   const { config } = x
-  if (x.asked(36, config.queues)) {
+  if (x.asked(42, config.queues)) {
     enqueue(x, RegularEvent$({ kind: 'RegularEvent', ring, members }))
   } else {
     passRegular(x, ring, members)
   }
 }
 
-/** spec/totem/totempg.mu:188 */
+/** spec/totem/totempg.mu:202 */
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
-  state.synchronising = x.wrote(37, false)
-  state.last = x.wrote(38, null)
+  state.synchronising = x.wrote(43, false)
+  state.last = x.wrote(44, null)
 }
 
 /**
@@ -457,7 +497,7 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
   }
 }
 
-/** spec/totem/delivery-queue.mu:36 */
+/** spec/totem/delivery-queue.mu:40 */
 function enqueue(x: TotempgWork, event: RingEvent): void {
   const { config, state } = x
   if (x.asked(5, size(state.undelivered) === 0)) {
@@ -466,14 +506,28 @@ function enqueue(x: TotempgWork, event: RingEvent): void {
   state.undelivered = x.wrote(6, append(state.undelivered, event))
   state.undeliveredBytes = x.wrote(
     7,
-    int(state.undeliveredBytes + bytesOf(event), 'spec/totem/delivery-queue.mu:39:25'),
+    int(state.undeliveredBytes + bytesOf(event), 'spec/totem/delivery-queue.mu:43:25'),
   )
   if (x.asked(8, state.undeliveredBytes > config.queueBytes)) {
     x.emit(DeliveriesStalled$({ kind: 'DeliveriesStalled', full: true }))
   }
+  if (x.asked(9, state.looksAhead)) {
+    showQueued(x, event)
+  }
 }
 
-/** spec/totem/totempg.mu:129 */
+/** spec/totem/delivery-queue.mu:53 */
+function showQueued(x: TotempgWork, event: RingEvent): void {
+  if (!x.asked(10, event.kind === 'MessageEvent')) return // it is a configuration
+  if (event.kind === 'MessageEvent') {
+    const { message } = event
+    for (const payload of wholePayloads(message.body).items) {
+      x.emit(PayloadQueued$({ kind: 'PayloadQueued', payload }))
+    }
+  } else {}
+}
+
+/** spec/totem/totempg.mu:143 */
 function passMessage(x: TotempgWork, of2: Mcasted): void {
   const { state } = x
   const it = of2.body
@@ -485,15 +539,15 @@ function passMessage(x: TotempgWork, of2: Mcasted): void {
     }
     if (it.kind === 'Packet') {
       const { pieces, goesOn, continues } = it
-      if (x.asked(9, has(state.straggling, of2.from) && !state.synchronising)) {
-        if (x.asked(10, continues === 0 || goesOn === 0)) {
-          state.straggling = x.wrote(11, without(state.straggling, setOf<NodeId>([of2.from])))
+      if (x.asked(11, has(state.straggling, of2.from) && !state.synchronising)) {
+        if (x.asked(12, continues === 0 || goesOn === 0)) {
+          state.straggling = x.wrote(13, without(state.straggling, setOf<NodeId>([of2.from])))
         }
-        if (x.asked(12, continues !== 0)) {
+        if (x.asked(14, continues !== 0)) {
           x.emit(Straggling$({ kind: 'Straggling', now: true }))
         }
         assemble(x, of2.from, pieces, goesOn, continues)
-        if (x.asked(13, continues !== 0)) {
+        if (x.asked(15, continues !== 0)) {
           x.emit(Straggling$({ kind: 'Straggling', now: false }))
         }
         break matched
@@ -508,57 +562,57 @@ function passMessage(x: TotempgWork, of2: Mcasted): void {
       // the ring unwraps encapsulated messages itself
       break matched
     }
-    unmatched('130:5')
+    unmatched('144:5')
   }
 }
 
 /**
  * Reassembles and delivers a packet's messages. If the beginning of its first piece is missing, the whole packet is discarded, and
  * the sender's next packets too, up to one whose `goesOn` is at most 1 (corosync's rule). A packet that continues nothing is accepted.
- * (spec/totem/totempg.mu:145)
+ * (spec/totem/totempg.mu:159)
  */
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x
   const known = get(state.synchronising ? state.openThen : state.open, peer)
   const before2 = continues === 0 ? emptyAssembly(0, false) : known ?? emptyAssembly(0, false)
   let after: Assembly = before2
-  if (x.asked(14, before2.skipping)) {
+  if (x.asked(16, before2.skipping)) {
     after = emptyAssembly(0, goesOn > 1)
-  } else if (x.asked(15, continues !== before2.next)) {
+  } else if (x.asked(17, continues !== before2.next)) {
     after = emptyAssembly(0, goesOn !== 0)
   } else {
     const whole = goesOn === 0 ? pieces : take(pieces, size(pieces) - 1)
     for (const i of indices(whole).items) {
       const message: Bytes = i === 0
-        ? joined(append(before2.parts, itemAt(whole, 0, '157:66')))
-        : itemAt(whole, i, '157:82')
+        ? joined(append(before2.parts, itemAt(whole, 0, '171:66')))
+        : itemAt(whole, i, '171:82')
       for (const payload of decoded(message).items) {
         x.emit(Deliver$({ kind: 'Deliver', payload, from: peer }))
       }
     }
     const rest = goesOn === 0 ? List.of<Bytes>() : drop(pieces, size(pieces) - 1)
     const held = size(whole) === 0 ? before2 : emptyAssembly(0, false)
-    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '162:32'), '162:19')
+    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '176:32'), '176:19')
     after = bytes > maxMessageBytes
       ? emptyAssembly(0, true)
       : Assembly$({ parts: concat(held.parts, rest), bytes, next: goesOn, skipping: false })
   }
-  if (x.asked(16, state.synchronising)) {
-    state.openThen = x.wrote(17, put(state.openThen, peer, after))
+  if (x.asked(18, state.synchronising)) {
+    state.openThen = x.wrote(19, put(state.openThen, peer, after))
   } else {
-    state.open = x.wrote(18, put(state.open, peer, after))
+    state.open = x.wrote(20, put(state.open, peer, after))
   }
 }
 
-/** spec/totem/totempg.mu:180 */
+/** spec/totem/totempg.mu:194 */
 function passRegular(x: TotempgWork, installed: Ring, members: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.last = x.wrote(19, null)
-  state.synchronising = x.wrote(20, true)
-  state.open = x.wrote(21, keepKeys(state.open, members))
-  state.openThen = x.wrote(22, emptyMap<NodeId, Assembly>())
-  if (x.asked(23, config.wire)) {
-    state.straggling = x.wrote(24, members)
+  state.last = x.wrote(21, null)
+  state.synchronising = x.wrote(22, true)
+  state.open = x.wrote(23, keepKeys(state.open, members))
+  state.openThen = x.wrote(24, emptyMap<NodeId, Assembly>())
+  if (x.asked(25, config.wire)) {
+    state.straggling = x.wrote(26, members)
   }
   x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
 }
@@ -574,6 +628,25 @@ function bytesOf(event: RingEvent): number {
     )
   }
   return 500
+}
+
+/** spec/totem/totempg.mu:126 */
+function wholePayloads(given2: Body): List<Payload> {
+  let all: List<Payload> = List.of<Payload>()
+  if (given2.kind === 'Plain') {
+    const { payload } = given2
+    all = List.of<Payload>(payload)
+  } else if (given2.kind === 'Packet') {
+    const { pieces, goesOn, continues } = given2
+    for (const i of indices(pieces).items) {
+      if ((i > 0 || continues === 0) && (int(i + 1, '131:43') < size(pieces) || goesOn === 0)) {
+        all = concat(all, decoded(itemAt(pieces, i, '132:32')))
+      }
+    }
+  } else {
+    all = List.of<Payload>()
+  }
+  return all
 }
 
 const settings: Settings<TotempgConfig> = {
@@ -600,40 +673,46 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'while', file, line: 95, column: 15, text: 'at + most < size' },
   /* 3 */ { kind: 'assign', file, line: 96, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
   /* 4 */ { kind: 'assign', file, line: 103, column: 9, text: 'last := Some(end)', field: 'last' },
-  /* 5 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 37, column: 8, text: 'undelivered == []' },
-  /* 6 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 38, column: 5, text: 'undelivered := append(undelivered, event)', field: 'undelivered' },
-  /* 7 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 39, column: 5, text: 'undeliveredBytes := undeliveredBytes + bytesOf(event)', field: 'undeliveredBytes' },
-  /* 8 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 40, column: 8, text: 'undeliveredBytes > config.queueBytes' },
-  /* 9 */ { kind: 'where', file, line: 132, column: 47, text: 'of.from in straggling and not synchronising' },
-  /* 10 */ { kind: 'if', file, line: 133, column: 12, text: 'continues == 0 or goesOn == 0' },
-  /* 11 */ { kind: 'assign', file, line: 133, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
-  /* 12 */ { kind: 'if', file, line: 134, column: 12, text: 'continues != 0' },
-  /* 13 */ { kind: 'if', file, line: 136, column: 12, text: 'continues != 0' },
-  /* 14 */ { kind: 'if', file, line: 150, column: 8, text: 'before.skipping' },
-  /* 15 */ { kind: 'if', file, line: 152, column: 15, text: 'continues != before.next' },
-  /* 16 */ { kind: 'if', file, line: 166, column: 8, text: 'synchronising' },
-  /* 17 */ { kind: 'assign', file, line: 166, column: 24, text: 'openDuringSync[peer] := after', field: 'openThen' },
-  /* 18 */ { kind: 'assign', file, line: 166, column: 63, text: 'open[peer] := after', field: 'open' },
-  /* 19 */ { kind: 'assign', file, line: 181, column: 5, text: 'last := None', field: 'last' },
-  /* 20 */ { kind: 'assign', file, line: 182, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 21 */ { kind: 'assign', file, line: 183, column: 5, text: 'open := open & members', field: 'open' },
-  /* 22 */ { kind: 'assign', file, line: 184, column: 5, text: 'openDuringSync := {}', field: 'openThen' },
-  /* 23 */ { kind: 'if', file, line: 185, column: 8, text: 'config.wire' },
-  /* 24 */ { kind: 'assign', file, line: 185, column: 22, text: 'straggling := members', field: 'straggling' },
-  /* 25 */ { kind: 'if', file, line: 75, column: 8, text: 'config.wire' },
-  /* 26 */ { kind: 'when', file, line: 110, column: 10, text: 'config.wire', reason: 'nothing is packed' },
-  /* 27 */ { kind: 'when', file, line: 111, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
-  /* 28 */ { kind: 'when', file, line: 111, column: 33, text: 'of.body == body(open)', reason: 'another one' },
-  /* 29 */ { kind: 'assign', file, line: 112, column: 5, text: 'last := None', field: 'last' },
-  /* 30 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 44, column: 10, text: 'undelivered != []', reason: 'the queue is empty' },
-  /* 31 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 46, column: 7, text: 'undeliveredBytes := undeliveredBytes - bytesOf(event)', field: 'undeliveredBytes' },
-  /* 32 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 49, column: 5, text: 'undelivered := drop(undelivered, count)', field: 'undelivered' },
-  /* 33 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 50, column: 8, text: 'undelivered == []' },
-  /* 34 */ { kind: 'if', file, line: 127, column: 8, text: 'config.queues' },
-  /* 35 */ { kind: 'if', file, line: 170, column: 8, text: 'config.queues' },
-  /* 36 */ { kind: 'if', file, line: 178, column: 8, text: 'config.queues' },
-  /* 37 */ { kind: 'assign', file, line: 189, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 38 */ { kind: 'assign', file, line: 190, column: 5, text: 'last := None', field: 'last' },
+  /* 5 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 41, column: 8, text: 'undelivered == []' },
+  /* 6 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 42, column: 5, text: 'undelivered := append(undelivered, event)', field: 'undelivered' },
+  /* 7 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 43, column: 5, text: 'undeliveredBytes := undeliveredBytes + bytesOf(event)', field: 'undeliveredBytes' },
+  /* 8 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 44, column: 8, text: 'undeliveredBytes > config.queueBytes' },
+  /* 9 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 45, column: 8, text: 'looksAhead' },
+  /* 10 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 54, column: 10, text: 'event is MessageEvent(message)', reason: 'it is a configuration' },
+  /* 11 */ { kind: 'where', file, line: 146, column: 47, text: 'of.from in straggling and not synchronising' },
+  /* 12 */ { kind: 'if', file, line: 147, column: 12, text: 'continues == 0 or goesOn == 0' },
+  /* 13 */ { kind: 'assign', file, line: 147, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
+  /* 14 */ { kind: 'if', file, line: 148, column: 12, text: 'continues != 0' },
+  /* 15 */ { kind: 'if', file, line: 150, column: 12, text: 'continues != 0' },
+  /* 16 */ { kind: 'if', file, line: 164, column: 8, text: 'before.skipping' },
+  /* 17 */ { kind: 'if', file, line: 166, column: 15, text: 'continues != before.next' },
+  /* 18 */ { kind: 'if', file, line: 180, column: 8, text: 'synchronising' },
+  /* 19 */ { kind: 'assign', file, line: 180, column: 24, text: 'openDuringSync[peer] := after', field: 'openThen' },
+  /* 20 */ { kind: 'assign', file, line: 180, column: 63, text: 'open[peer] := after', field: 'open' },
+  /* 21 */ { kind: 'assign', file, line: 195, column: 5, text: 'last := None', field: 'last' },
+  /* 22 */ { kind: 'assign', file, line: 196, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 23 */ { kind: 'assign', file, line: 197, column: 5, text: 'open := open & members', field: 'open' },
+  /* 24 */ { kind: 'assign', file, line: 198, column: 5, text: 'openDuringSync := {}', field: 'openThen' },
+  /* 25 */ { kind: 'if', file, line: 199, column: 8, text: 'config.wire' },
+  /* 26 */ { kind: 'assign', file, line: 199, column: 22, text: 'straggling := members', field: 'straggling' },
+  /* 27 */ { kind: 'if', file, line: 75, column: 8, text: 'config.wire' },
+  /* 28 */ { kind: 'when', file, line: 110, column: 10, text: 'config.wire', reason: 'nothing is packed' },
+  /* 29 */ { kind: 'when', file, line: 111, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
+  /* 30 */ { kind: 'when', file, line: 111, column: 33, text: 'of.body == body(open)', reason: 'another one' },
+  /* 31 */ { kind: 'assign', file, line: 112, column: 5, text: 'last := None', field: 'last' },
+  /* 32 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 49, column: 10, text: 'not looksAhead', reason: 'all payloads have been shown' },
+  /* 33 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 50, column: 5, text: 'looksAhead := true', field: 'looksAhead' },
+  /* 34 */ { kind: 'when', file: 'spec/totem/delivery-queue.mu', line: 59, column: 10, text: 'undelivered != []', reason: 'the queue is empty' },
+  /* 35 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 60, column: 5, text: 'looksAhead := false', field: 'looksAhead' },
+  /* 36 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 62, column: 5, text: 'undelivered := drop(undelivered, count)', field: 'undelivered' },
+  /* 37 */ { kind: 'assign', file: 'spec/totem/delivery-queue.mu', line: 63, column: 5, text: 'undeliveredBytes := if undelivered == [] then 0 else undeliveredBytes - sum(bytesOf(event) for event in taken)', field: 'undeliveredBytes' },
+  /* 38 */ { kind: 'where', file: 'spec/totem/delivery-queue.mu', line: 68, column: 37, text: 'isDirect' },
+  /* 39 */ { kind: 'if', file: 'spec/totem/delivery-queue.mu', line: 75, column: 8, text: 'undelivered == []' },
+  /* 40 */ { kind: 'if', file, line: 141, column: 8, text: 'config.queues' },
+  /* 41 */ { kind: 'if', file, line: 184, column: 8, text: 'config.queues' },
+  /* 42 */ { kind: 'if', file, line: 192, column: 8, text: 'config.queues' },
+  /* 43 */ { kind: 'assign', file, line: 203, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 44 */ { kind: 'assign', file, line: 204, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {
@@ -646,6 +725,7 @@ const rules: Rules<TotempgConfig, TotempgState> = {
     { name: 'last', shape: { kind: 'option', of: PackedShape }, durable: false },
     { name: 'undelivered', shape: { kind: 'list', of: RingEventShape }, durable: false },
     { name: 'undeliveredBytes', shape: { kind: 'int' }, durable: false },
+    { name: 'looksAhead', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
   react,
@@ -654,14 +734,22 @@ const rules: Rules<TotempgConfig, TotempgState> = {
 
 /** spec/totem/totempg.mu:48 */
 export const Totempg: Machine<TotempgConfig, TotempgState, {
-  hears: Multicast | Sequenced | TakeDeliveries | Dequeued | Delivered | Moved | Installed | SyncDone,
-  emits: SendTogether | Send | DeliveriesStalled | Deliver | Straggling | Regular | Dequeued | Transitional,
+  hears: Multicast | Sequenced | LookAhead | TakeDeliveries | Dequeued | Delivered | Moved | Installed | SyncDone,
+  emits: SendTogether
+    | Send
+    | DeliveriesStalled
+    | PayloadQueued
+    | Deliver
+    | Straggling
+    | Regular
+    | Dequeued
+    | Transitional,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Totempg',
   module: 'totem/totempg',
-  hash: 'b4fb196c71560274cce7940c404b14417456f956158b515bccbe194d214f3d39',
+  hash: 'dec22ad1ca4bfc376a0cb213373ebefc459704b8a1cfac8e59bc2b18df255669',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -670,6 +758,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   hears: [
     MulticastShape,
     SequencedShape,
+    LookAheadShape,
     TakeDeliveriesShape,
     DequeuedShape,
     DeliveredShape,
@@ -682,6 +771,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
     SendTogetherShape,
     SendShape,
     DeliveriesStalledShape,
+    PayloadQueuedShape,
     DeliverShape,
     StragglingShape,
     RegularShape,

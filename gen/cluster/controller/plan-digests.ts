@@ -26,6 +26,9 @@ export const DigestedStepShape: RecordShape = {
   fields: [{ name: 'command', shape: DeedShape }, { name: 'after', shape: { kind: 'set', of: { kind: 'int' } } }],
 }
 
+/** Limits the rate of new rings if the difference persists. */
+export const renewalDelay: number = 1000
+
 /** spec/cluster/controller/plan-digests.mu:14 */
 export function digestOfPlan(steps: SortedMap<number, DigestedStep>): string {
   return external('cluster/controller/plan-digests.digestOfPlan', steps)

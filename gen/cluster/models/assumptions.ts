@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '1009b3e52c4492bef8b40c650386eaa988b9f8d0c1adc046e5dbf33a436da38c',
+  hash: '4918655990f51cd30d04ad627f3779d3c95151d2aeb7246c25f0c2616f9468be',
   config: settings.fields,
   phases: [],
   state: rules.state,

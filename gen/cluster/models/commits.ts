@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: '7bf2b07664b4e5f6a92b4b42e7f3933136883498405028e621f8f3ff96fb65c2',
+  hash: '6831912335df96088188564b284a483d15e49ce98d46a12ef63488741eacbe5e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '988d0bb623e4cef373f082982cbd2e406c76e7f58bc0268339a4c8e4e66129f6',
+  hash: '238eacc180f219891f1caac7351ec71a203592dcb07ccd5484fb1933d6637b57',
   config: settings.fields,
   phases: [],
   state: rules.state,

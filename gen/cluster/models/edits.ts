@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'bfa791f1cc134e199a6b0e396f924f235da03cfe2bff46e06a512b5134589d6b',
+  hash: '4a3c28364091d230bb23d246c042a4dcd4f6411eb6801b4d4cc13ac84d5d08aa',
   config: settings.fields,
   phases: [],
   state: rules.state,

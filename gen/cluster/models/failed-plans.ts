@@ -38,12 +38,12 @@ import type { Rule } from '../../policy/values.ts'
 const file = 'spec/cluster/models/failed-plans.mu'
 const { int, itemAt } = partialOps(file)
 
-/** An operator makes the CIB `unplannable`, or undoes that. (spec/cluster/models/failed-plans.mu:35) */
+/** An operator makes the CIB `unplannable`, or undoes that. (spec/cluster/models/failed-plans.mu:36) */
 export type ToggleCib = Rec & { readonly kind: 'ToggleCib' }
 
 /**
  * This member's copy alone becomes `unplannable`, until the next change of the CIB.
- * (spec/cluster/models/failed-plans.mu:37)
+ * (spec/cluster/models/failed-plans.mu:38)
  */
 export type SpoilCopy = Rec & { readonly kind: 'SpoilCopy' }
 
@@ -62,7 +62,7 @@ const Ask$ = maker<Ask>('kind', 'id', 'order')
 
 /**
  * A location for a resource that does not exist is a runtime error in the scheduler.
- * (spec/cluster/models/failed-plans.mu:21)
+ * (spec/cluster/models/failed-plans.mu:22)
  */
 export function unplannable(given2: Cluster): Cluster {
   let given3: Cluster = given2
@@ -81,7 +81,7 @@ export function unplannable(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/failed-plans.mu:167 */
+/** spec/cluster/models/failed-plans.mu:186 */
 export function demotingAtLoss(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -138,7 +138,7 @@ function react(name: string): Reaction<SpoilerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/failed-plans.mu:45 */
+/** spec/cluster/models/failed-plans.mu:46 */
 function onSynchronized(x: SpoilerWork, { cluster }: Synchronized): void {
   const { state } = x
   if (x.asked(0, size(state.original) === 0)) {
@@ -149,30 +149,30 @@ function onSynchronized(x: SpoilerWork, { cluster }: Synchronized): void {
   }
 }
 
-/** spec/cluster/models/failed-plans.mu:49 */
+/** spec/cluster/models/failed-plans.mu:50 */
 function onToggleCib(x: SpoilerWork): void {
   const { state } = x
   if (!x.asked(3, size(state.original) !== 0)) return x.refuse(3) // the daemon has no CIB yet
-  state.toggles = x.wrote(4, int(state.toggles + 1, '51:16'))
+  state.toggles = x.wrote(4, int(state.toggles + 1, '52:16'))
   const next = state.toggles === 1 && !state.isSpoilt
-    ? unplannable(itemAt(state.original, 0, '52:66'))
-    : itemAt(state.original, 0, '52:84')
+    ? unplannable(itemAt(state.original, 0, '53:66'))
+    : itemAt(state.original, 0, '53:84')
   state.isSpoilt = x.wrote(5, false)
   x.emit(Ask$({
     kind: 'Ask',
-    id: int(-10 - state.toggles, '54:28'),
+    id: int(-10 - state.toggles, '55:28'),
     order: Configure$({ kind: 'Configure', cluster: next, changed: emptySet<string>() }),
   }))
 }
 
-/** spec/cluster/models/failed-plans.mu:56 */
+/** spec/cluster/models/failed-plans.mu:57 */
 function onSpoilCopy(x: SpoilerWork): void {
   const { state } = x
   if (!x.asked(6, state.toggles === 0)) return x.refuse(6) // the operator has acted already
   state.isSpoilt = x.wrote(7, true)
   x.emit(Reconfigured$({
     kind: 'Reconfigured',
-    cluster: unplannable(itemAt(state.original, 0, '59:44')),
+    cluster: unplannable(itemAt(state.original, 0, '60:44')),
     changed: emptySet<string>(),
   }))
 }
@@ -184,14 +184,14 @@ const settings: Settings<SpoilerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 46, column: 8, text: 'original == []' },
-  /* 1 */ { kind: 'assign', file, line: 46, column: 25, text: 'original := [cluster]', field: 'original' },
-  /* 2 */ { kind: 'if', file, line: 47, column: 8, text: 'isSpoilt' },
-  /* 3 */ { kind: 'when', file, line: 50, column: 10, text: 'original != []', reason: 'the daemon has no CIB yet' },
-  /* 4 */ { kind: 'assign', file, line: 51, column: 5, text: 'toggles := toggles + 1', field: 'toggles' },
-  /* 5 */ { kind: 'assign', file, line: 53, column: 5, text: 'isSpoilt := false', field: 'isSpoilt' },
-  /* 6 */ { kind: 'when', file, line: 57, column: 10, text: 'toggles == 0', reason: 'the operator has acted already' },
-  /* 7 */ { kind: 'assign', file, line: 58, column: 5, text: 'isSpoilt := true', field: 'isSpoilt' },
+  /* 0 */ { kind: 'if', file, line: 47, column: 8, text: 'original == []' },
+  /* 1 */ { kind: 'assign', file, line: 47, column: 25, text: 'original := [cluster]', field: 'original' },
+  /* 2 */ { kind: 'if', file, line: 48, column: 8, text: 'isSpoilt' },
+  /* 3 */ { kind: 'when', file, line: 51, column: 10, text: 'original != []', reason: 'the daemon has no CIB yet' },
+  /* 4 */ { kind: 'assign', file, line: 52, column: 5, text: 'toggles := toggles + 1', field: 'toggles' },
+  /* 5 */ { kind: 'assign', file, line: 54, column: 5, text: 'isSpoilt := false', field: 'isSpoilt' },
+  /* 6 */ { kind: 'when', file, line: 58, column: 10, text: 'toggles == 0', reason: 'the operator has acted already' },
+  /* 7 */ { kind: 'assign', file, line: 59, column: 5, text: 'isSpoilt := true', field: 'isSpoilt' },
 ]
 
 const rules: Rules<SpoilerConfig, SpoilerState> = {
@@ -205,7 +205,7 @@ const rules: Rules<SpoilerConfig, SpoilerState> = {
   draft: (before, write) => produce<SpoilerState, Open<SpoilerState>>(before, write),
 }
 
-/** spec/cluster/models/failed-plans.mu:39 */
+/** spec/cluster/models/failed-plans.mu:40 */
 export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   hears: Synchronized | ToggleCib | SpoilCopy,
   emits: Reconfigured | Ask,
@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: '6967928311a8a520aa06b3e3720c78cb445e4188bf3eab7add84d5a91914e787',
+  hash: 'b2012e114adb951f8e5f7bce4fc048947255560461262703fa8aba414a61dc62',
   config: settings.fields,
   phases: [],
   state: rules.state,

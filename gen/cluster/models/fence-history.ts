@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '5db42a5b421f68b8e78275070348dee2d51858cb2d8433b05e3a2aff505d7b19',
+  hash: '9b76f991054cb6272ac5b8191b2a042ea4f1e468fff35905fba68b70ed93e60e',
   config: settings.fields,
   phases: [],
   state: rules.state,

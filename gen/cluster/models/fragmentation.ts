@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'bee2f3c70c7546babe4131a7b2dfb1e92d865d0afe4062b686d9572f18b9203f',
+  hash: '7e16d54be296ea04a814c3d0860bc34332f79bc310270ec2bc574c54d5755b5f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '760d9ea0bc0ba94f3adb9b35c01ede40f052d56bc9823d685279498300825c65',
+  hash: '05b630fbe6b7efdf725955a87294d1183fb234a0770741625a020ff0e6634ffe',
   config: settings.fields,
   phases: [],
   state: rules.state,

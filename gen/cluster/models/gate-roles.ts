@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'eeb7a8b9cbe3e18c47ee6851b64c59fe741d68fbf8341dfde90310b8dd209be1',
+  hash: '61d6d57f32e50e8a6910a0ee13daf2675ae30a88b374953d096cef5acf21b0b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

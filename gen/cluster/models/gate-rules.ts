@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '7806ec2d3104bfad97b6d9ea22d3d821528b83e473ee0f2d4912c7c51273ff70',
+  hash: '2c175beec304816f816755e1c9864152ed15dc23bf12f258f659f994ab88d7b0',
   config: settings.fields,
   phases: [],
   state: rules.state,

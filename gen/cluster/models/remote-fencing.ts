@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '87addda2dc29f7e320a91829e984fe431594fed510d2945959cb39aec0a9f30f',
+  hash: '97c99880afa27e3eee5b2ce0f9010884866687f1e90616870de220a0052dcce5',
   config: settings.fields,
   phases: [],
   state: rules.state,

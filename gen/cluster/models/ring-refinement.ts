@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '2cd66bcfcd2cf94feedc9f7ab27347f8e774e006d3d7ef77ede300c153fe2744',
+  hash: 'f6a33adf5320686919993b2debc5a42a0d27d64f44fb62310913cc5fb406c677',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '0a6b84edbbc3cc28ab82149c6179d88ae4765b7b66573dc0340bc8f17e4ccc74',
+  hash: '17a7813f88c0795642969bc4dd6743c72bcbd7bb7ba57eb07c455551c7d8ecb3',
   config: settings.fields,
   phases: [],
   state: rules.state,

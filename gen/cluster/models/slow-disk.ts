@@ -251,7 +251,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: '0d50cc063d077107010a9b5ec5589b4d0c086e7046b26b0e08f646c4dc340fbf',
+  hash: '57a8d152758e6a659a6e3835432821726e5721d6f71937241ce6f23391a35ee9',
   config: settings.fields,
   phases: [],
   state: rules.state,

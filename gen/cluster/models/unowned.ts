@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'c9c2a04f78fc1d7246672108f911c3701f0d7db26c81f1dbca1cab278f2601a8',
+  hash: '145a07a22f7447dfe3dc147d2b333c8a19dd61ac3cb72ee6b11ef1492ed01fd1',
   config: settings.fields,
   phases: [],
   state: rules.state,

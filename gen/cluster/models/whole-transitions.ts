@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '6115789975374c646b6bc7098d10d45cfa94a4738d7f08edad0ce82ed92d90e7',
+  hash: '4089186e566c5665549db5682fe12b01964f050fd22c53fb24c55f64a02788fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -39,7 +39,14 @@ import { withHiddenRoles } from '../../cluster/planner/hidden-roles.ts'
 import { type Lowering, closureOf, inStopOrder, lowerings, stopOrderOf } from '../../cluster/planner/stop-order.ts'
 import { lineage } from '../../cluster/recovery.ts'
 import { type Deed, type Step, defaultOperationTimeout } from '../../cluster/steps.ts'
-import { dependencies, dependents, mayHave, underDeadman } from '../../cluster/ticket-loss.ts'
+import {
+  dependencies,
+  dependents,
+  mayHave,
+  mayRunWithoutTicket,
+  underDeadman,
+  withoutTicket,
+} from '../../cluster/ticket-loss.ts'
 import { type Cib, CibShape, type History, type NodeEntry, type Outcome, type Ticket } from '../../policy/cib.ts'
 import {
   effectiveExitCode,
@@ -64,7 +71,7 @@ import { type Value, ValueShape, boolValue, durationValue, merged, textValue } f
  */
 
 const file = 'spec/cluster/planner/fallback.mu'
-const { itemAt, range, valueAt } = partialOps(file)
+const { $attempt, itemAt, range, valueAt } = partialOps(file)
 
 /**
  * A CIB with its options, and the index and the meta-attributes of each primitive.
@@ -200,7 +207,40 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
   return steps
 }
 
-/** spec/cluster/planner/fallback.mu:90 */
+/**
+ * Whether a lost ticket still needs a probe, a stop, a demotion or a fencing. A resource that is frozen or unmanaged, or whose stop
+ * has failed without fencing, needs none. (spec/cluster/planner/fallback.mu:92)
+ */
+export function isVacating(input2: PlanInput): boolean {
+  return $attempt<boolean>(() => actsForTicket(input2)) ?? false
+}
+
+/** spec/cluster/planner/fallback.mu:94 */
+export function actsForTicket(input2: PlanInput): boolean {
+  if (size(withoutTicket(input2.cluster.cib)) === 0) {
+    return false
+  }
+  const cib = withHiddenRoles(
+    input2.cluster.cib,
+    input2.cluster.hosts,
+    input2.roles ?? emptyMap<NodeId, SortedMap<Instance, RoleRecord>>(),
+  )
+  if (!mayRunWithoutTicket(cib)) {
+    return false
+  }
+  const outline = outlineOf(cib)
+  const lost = lostWithTickets(cib)
+  return indices(cib.nodes).items.some(
+    h => mustBeFenced(outline, input2, h) ||
+      isOnline(itemAt(cib.nodes, h, '103:21')) &&
+        lost.items.some(
+          one => size(probesDue(outline, itemAt(cib.nodes, h, '105:32'), alter(one, { task: taskDemote }))) !== 0 ||
+            holders(outline, itemAt(cib.nodes, h, '106:53'), one).items.some(history => !hasFailedStop(history))
+        )
+  )
+}
+
+/** spec/cluster/planner/fallback.mu:109 */
 export function addStep(
   steps: SortedMap<number, Step>,
   command: Deed,
@@ -214,7 +254,7 @@ export function addStep(
 
 /**
  * A ticket on standby is still held, and is not handed over without a plan.
- * (spec/cluster/planner/fallback.mu:97)
+ * (spec/cluster/planner/fallback.mu:116)
  */
 export function lostWithTickets(cib: Cib): SortedSet<Lowering> {
   let all: SortedSet<Lowering> = emptySet<Lowering>()
@@ -224,20 +264,20 @@ export function lostWithTickets(cib: Cib): SortedSet<Lowering> {
   return all
 }
 
-/** spec/cluster/planner/fallback.mu:109 */
+/** spec/cluster/planner/fallback.mu:128 */
 export function isLeaving(node: NodeEntry): boolean {
   return boolValue(attributesOf(node), 'shutdown', false)
 }
 
-/** The lowerings on a node for other reasons than a ticket. (spec/cluster/planner/fallback.mu:112) */
+/** The lowerings on a node for other reasons than a ticket. (spec/cluster/planner/fallback.mu:131) */
 export function dueOn(outline: Outline, node: NodeEntry): SortedSet<Lowering> {
   const policy = outline.options.policy
   const withoutQuorum = setOf<string>(
     pairs(outline.entries).filter(
       ([name2, e]) => !outline.cib.quorate &&
         !among<Policy>(policy, 'Ignore', 'Freeze') &&
-        itemAt(outline.cib.resources, e, '119:11').class !== 'stonith' &&
-        textValue(valueAt(outline.meta, name2, '120:21'), 'requires', '') !== 'nothing'
+        itemAt(outline.cib.resources, e, '138:11').class !== 'stonith' &&
+        textValue(valueAt(outline.meta, name2, '139:21'), 'requires', '') !== 'nothing'
     ).map(([name2, e]) => name2),
   )
   const deleted = without(setOf<string>(activeIn(nodeHistoryOf(node)).items.map(h => h.name)), keysOf(outline.entries))
@@ -250,12 +290,12 @@ export function dueOn(outline: Outline, node: NodeEntry): SortedSet<Lowering> {
   )
 }
 
-/** spec/cluster/planner/fallback.mu:129 */
+/** spec/cluster/planner/fallback.mu:148 */
 export function isPromotable(outline: Outline, name2: string): boolean {
   return boolValue(get(outline.meta, name2) ?? emptyMap<string, Value>(), 'promotable', false)
 }
 
-/** spec/cluster/planner/fallback.mu:131 */
+/** spec/cluster/planner/fallback.mu:150 */
 export function isManagedOn(outline: Outline, node: NodeEntry, name2: string): boolean {
   return !outline.options.maintenance &&
     !boolValue(attributesOf(node), 'maintenance', false) &&
@@ -270,7 +310,7 @@ export function isManagedOn(outline: Outline, node: NodeEntry, name2: string): b
 
 /**
  * The managed instances on a node that may still have the role which a lowering ends.
- * (spec/cluster/planner/fallback.mu:140)
+ * (spec/cluster/planner/fallback.mu:159)
  */
 export function holders(outline: Outline, node: NodeEntry, lowering: Lowering): List<History> {
   return new List<History>(
@@ -285,7 +325,7 @@ export function holders(outline: Outline, node: NodeEntry, lowering: Lowering): 
   )
 }
 
-/** spec/cluster/planner/fallback.mu:154 */
+/** spec/cluster/planner/fallback.mu:173 */
 export function showsPromotion(history: History): boolean {
   return history.outcomes.items.some(
     o => !o.latest &&
@@ -295,7 +335,7 @@ export function showsPromotion(history: History): boolean {
 
 /**
  * The task of the last action if that has failed, or else an empty text.
- * (spec/cluster/planner/fallback.mu:159)
+ * (spec/cluster/planner/fallback.mu:178)
  */
 export function failedTask(history: History): string {
   const o = lastAction(history.outcomes)
@@ -309,27 +349,27 @@ export function failedTask(history: History): string {
   }
 }
 
-/** spec/cluster/planner/fallback.mu:161 */
+/** spec/cluster/planner/fallback.mu:180 */
 export function hasFailedStop(history: History): boolean {
   return failedTask(history) === taskStop
 }
 
 /**
  * Whether an operation is in flight whose result decides the next step. A stop can be queued behind any other.
- * (spec/cluster/planner/fallback.mu:164)
+ * (spec/cluster/planner/fallback.mu:183)
  */
 export function isBusy(history: History): boolean {
   return isPending(history, setOf<string>([taskMonitor, taskDemote, taskStop]))
 }
 
-/** spec/cluster/planner/fallback.mu:165 */
+/** spec/cluster/planner/fallback.mu:184 */
 export function isPending(history: History, tasks: SortedSet<string>): boolean {
   return history.outcomes.items.some(o => isActionEntry(o) && o.status === statusPending && has(tasks, o.task))
 }
 
 /**
  * The operation for a holder, or an empty text. Only a stop ends an unknown role, and a failed stop is not repeated.
- * (spec/cluster/planner/fallback.mu:171)
+ * (spec/cluster/planner/fallback.mu:190)
  */
 export function taskFor(history: History, lowering: Lowering, due: SortedSet<Lowering>): string {
   return hasFailedStop(history)
@@ -341,7 +381,7 @@ export function taskFor(history: History, lowering: Lowering, due: SortedSet<Low
 
 /**
  * A restarted daemon has no histories. The probes belong to the demotion, which every stop entails and awaits.
- * (spec/cluster/planner/fallback.mu:178)
+ * (spec/cluster/planner/fallback.mu:197)
  */
 export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering): List<Job> {
   const known = setOf<number | null>(
@@ -351,7 +391,7 @@ export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering)
     return List.of<Job>()
   }
   const limits = limitsOf(outline.cib, lowering.name)
-  const r = itemAt(outline.cib.resources, valueAt(outline.entries, lowering.name, '184:33'), '184:11')
+  const r = itemAt(outline.cib.resources, valueAt(outline.entries, lowering.name, '203:33'), '203:11')
   const blank = History$({
     name: r.name,
     number: null,
@@ -369,12 +409,12 @@ export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering)
   )
 }
 
-/** spec/cluster/planner/fallback.mu:193 */
+/** spec/cluster/planner/fallback.mu:212 */
 export function timedJob(outline: Outline, history: History, task: string): Job {
   if (!has(outline.entries, history.name)) {
     return jobFor(history, task, defaultOperationTimeout)
   }
-  const entry = itemAt(outline.cib.resources, valueAt(outline.entries, history.name, '195:37'), '195:15')
+  const entry = itemAt(outline.cib.resources, valueAt(outline.entries, history.name, '214:37'), '214:15')
   const context = alter(contextOf(entry), { operation: task, interval: 0 })
   const own = first(
     new List<SortedMap<string, Value>>(
@@ -393,11 +433,11 @@ export function timedJob(outline: Outline, history: History, task: string): Job 
 
 /**
  * Whether a node may have a role whose ticket is lost, and is lost itself, has failed to stop it, or falls under `loss-policy=fence`.
- * (spec/cluster/planner/fallback.mu:205)
+ * (spec/cluster/planner/fallback.mu:224)
  */
 export function mustBeFenced(outline: Outline, input2: PlanInput, host: number): boolean {
   const options = outline.options
-  const node = itemAt(outline.cib.nodes, host, '207:14')
+  const node = itemAt(outline.cib.nodes, host, '226:14')
   const lost = only(lostWithTickets(outline.cib), one => isManagedOn(outline, node, one.name))
   if (size(lost) === 0 || !options.fencing || !options.devices) {
     return false
@@ -419,7 +459,7 @@ export function mustBeFenced(outline: Outline, input2: PlanInput, host: number):
 
 /**
  * A pending probe, or trouble with an unpromoted instance, is no reason for a fencing.
- * (spec/cluster/planner/fallback.mu:225)
+ * (spec/cluster/planner/fallback.mu:244)
  */
 export function showsRole(history: History, lowering: Lowering): boolean {
   return lowering.task === taskStop
@@ -427,13 +467,13 @@ export function showsRole(history: History, lowering: Lowering): boolean {
     : showsPromotion(history) || failedTask(history) === taskDemote
 }
 
-/** The fence devices that are disabled, or banned from a host. (spec/cluster/planner/fallback.mu:230) */
+/** The fence devices that are disabled, or banned from a host. (spec/cluster/planner/fallback.mu:249) */
 export function barredWithoutPlan(cib: Cib, host: number): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '234:11').class === 'stonith' &&
+      e => itemAt(cib.resources, e, '253:11').class === 'stonith' &&
         (textValue(metaAttributes(cib, lineage(cib, e)), 'target-role', '') === 'stopped' ||
-          isBannedFrom(limitsOf(cib, itemAt(cib.resources, e, '237:41').name), itemAt(cib.nodes, host, '237:65')))
-    ).map(e => itemAt(cib.resources, e, '232:5').name),
+          isBannedFrom(limitsOf(cib, itemAt(cib.resources, e, '256:41').name), itemAt(cib.nodes, host, '256:65')))
+    ).map(e => itemAt(cib.resources, e, '251:5').name),
   )
 }

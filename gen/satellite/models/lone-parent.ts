@@ -100,7 +100,7 @@ export const UsefulRetries: Machine<UsefulRetriesConfig, UsefulRetriesState> = {
   kind: 'monitor',
   name: 'UsefulRetries',
   module: 'satellite/models/lone-parent',
-  hash: 'b2bb1bad2f7357ac3e74842409d574f66e0400df6e76dde97e632e0c86d093ef',
+  hash: '40fc76a30a03cc7226f512023fcf2c0f323f00b73490db60717d402c57b30edf',
   config: settings.fields,
   phases: [],
   state: rules.state,

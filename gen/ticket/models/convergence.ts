@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'ba3deaeef5316d37b45406559e95b39755b24a5ec49b9cb7c4ef1f1c9bb99421',
+  hash: '70e8a37de83536e65b7d8fed42b37a98de6901b8a0524d41e6343989112439b1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: 'e918fc90520d1ce4f711f035ec4c8de1b2359b0be49a3da5136b9e33959d74af',
+  hash: '6577872668b44743fedc78bf259a302532dac3b5f4d966ee0a08e7e48a7f4c2a',
   config: settings.fields,
   phases: [],
   state: rules.state,

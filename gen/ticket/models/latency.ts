@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'a0e76bea57cb52a82fc2f6aa79d9640a44d9aa3a2998473ced212b4603b6fe4f',
+  hash: '9936b5eac89e70a950bdc4ecfd92542a633568d4a0811fca756b31dcb44f63c6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'd36f5c2d410e212a3e34c9c183381b15cdab4cbea3f1f5f477f5c27980ad7bb7',
+  hash: '8bd4eddcfb5ca74f7d7c59423ec6f5f7b06d86e9b208ee40f456e67c85561f14',
   config: settings.fields,
   phases: [],
   state: rules.state,

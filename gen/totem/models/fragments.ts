@@ -160,7 +160,7 @@ export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   kind: 'machine',
   name: 'Correspondent',
   module: 'totem/models/fragments',
-  hash: 'd94a32d2e4ed3e4c95422c0a0d397faf5ef24b9e0659ab817edd1c156126b06a',
+  hash: '41c38cbd4a7d1dc0978d26cb87d84944298ff36e0f5c5726bb6d7cc090ce8d1d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '96e4603de65f17c6451fd67a84c7c7af8ff8db4f0a1a8773c09b36c800770e9a',
+  hash: '6ba3a88e8cbc4c276da1a259fe5bcdaa0aecd78bb194a4de86a93730cbf9e106',
   config: settings.fields,
   phases: [],
   state: rules.state,
