@@ -170,7 +170,7 @@ model LeaseEndsWithoutPlan of LeaseWithoutPlan {
     operator Kill at { 1 } <= 1
   }
   leadsTo stops: ActiveOnce.active != {} ~> ActiveOnce.active == {}
-  expect holds, distinct 1_170
+  expect holds, distinct 1_168
 }
 
 /// The stop fails, so the node is fenced.
@@ -196,13 +196,13 @@ model DemotesWithoutPlan of LeaseWithoutPlan {
   always ordered: 1.Trials.address implies 1.Trials.promoted
   leadsTo demotes: 1.Trials.promoted ~> not 1.Trials.promoted
   sometimes served: 1.planFailed and 1.Trials.address
-  expect holds, distinct 175
+  expect holds, distinct 169
 }
 
 /// The demotion fails, so the instance is stopped.
 model DemotionFailsWithoutPlan of DemotesWithoutPlan {
   nodes members { Trials { broken: { taskDemote } } }
-  expect holds, distinct 231
+  expect holds, distinct 229
 }
 
 /// A site without the ticket stops an unpromoted instance. `loss-policy=fence` does not apply to that.
