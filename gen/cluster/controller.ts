@@ -5265,7 +5265,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '0b65786a260ab4ff5c4d6de5684edb6bf794ebb05902ef6265c6bf1b2ea342f7',
+  hash: '51fc05125843446ca08e24b52163b9fd49f8fa5a1231ceed8b9588f88b8c81cf',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '4697de5c788ae0a7f566e8db7f2536e7274d3b7f3fb7e2dfc744f51578341cf8',
+  hash: '6485168eeef63f15ac3575017687cf833c028a47d8f512e1ff742374a2a6a81b',
   config: settings.fields,
   phases: [],
   state: rules.state,

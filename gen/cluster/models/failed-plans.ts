@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: 'ae7b831b2004af5a766fa3ef5814f4ff10120040c1cec2ab5f5bfbb85ebe40ec',
+  hash: 'd695aeacbbc28addf49c0d7099399fd0a85966fb58c9227ed7b16cfde3d985a8',
   config: settings.fields,
   phases: [],
   state: rules.state,

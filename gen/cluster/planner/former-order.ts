@@ -59,11 +59,19 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: Work_): Sort
       activationsOf(steps2, union(created, deletion.deferred)),
     )
     if (size(stuck) !== 0) {
-      const blocked = lowerings(setOf<string>(stuck.items.map(r2 => r2.name)), taskStop)
-      const held = only(deleted, one2 => meets(closureOf(deletion.awaits, setOf<Lowering>([one2])), blocked))
+      const orphans = setOf<string>(
+        work.top.items.filter(r2 => itemAt(work.resources, r2, '22:70').removed).map(
+          r2 => itemAt(work.resources, r2, '22:23').name
+        ),
+      )
+      const blocked = lowerings(setOf<string>(stuck.items.map(r3 => r3.name)), taskStop)
+      const held = only(
+        keysOf(due),
+        one2 => has(orphans, one2.name) && meets(closureOf(deletion.awaits, setOf<Lowering>([one2])), blocked),
+      )
       steps2 = dropKeys(steps2, withSuccessors(steps2, idsOf(due, held)))
     }
-    if (stuck.items.some(r3 => r3.managed || r3.blocked)) {
+    if (stuck.items.some(r4 => r4.managed || r4.blocked)) {
       steps2 = dropKeys(dropKeys(steps2, probes), withSuccessors(steps2, activationsOf(steps2, created)))
     }
   }
@@ -72,17 +80,17 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: Work_): Sort
 
 /**
  * The steps of each stop and demotion. Those that a fencing implies are pseudo-actions.
- * (spec/cluster/planner/former-order.mu:34)
+ * (spec/cluster/planner/former-order.mu:39)
  */
 export function loweringsIn(steps: SortedMap<number, Step>, work: Work_): SortedMap<Lowering, SortedSet<number>> {
   let all: SortedMap<Lowering, SortedSet<number>> = emptyMap<Lowering, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
-    const action = itemAt(work.actions, s.action, '37:18')
+    const action = itemAt(work.actions, s.action, '42:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' || action.task === 'Demote') {
-          const one = Lowering$({ name: itemAt(work.resources, r, '39:32').name, task: agentActionOf(action.task) })
+          const one = Lowering$({ name: itemAt(work.resources, r, '44:32').name, task: agentActionOf(action.task) })
           all = put(all, one, union(get(all, one) ?? emptySet<number>(), setOf<number>([id])))
           break matched
         }
@@ -95,7 +103,7 @@ export function loweringsIn(steps: SortedMap<number, Step>, work: Work_): Sorted
   return all
 }
 
-/** spec/cluster/planner/former-order.mu:46 */
+/** spec/cluster/planner/former-order.mu:51 */
 export function idsOf(due: SortedMap<Lowering, SortedSet<number>>, some: SortedSet<Lowering>): SortedSet<number> {
   let ids: SortedSet<number> = emptySet<number>()
   for (const more of keepKeys(due, some).values) {
@@ -104,12 +112,12 @@ export function idsOf(due: SortedMap<Lowering, SortedSet<number>>, some: SortedS
   return ids
 }
 
-/** spec/cluster/planner/former-order.mu:52 */
+/** spec/cluster/planner/former-order.mu:57 */
 export function probesOf(steps: SortedMap<number, Step>, names: SortedSet<string>): SortedSet<number> {
   return setOf<number>(pairs(steps).filter(([id, s]) => has(names, probedResource(s) ?? '')).map(([id, s]) => id))
 }
 
-/** spec/cluster/planner/former-order.mu:55 */
+/** spec/cluster/planner/former-order.mu:60 */
 export function activationsOf(steps: SortedMap<number, Step>, names: SortedSet<string>): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
@@ -128,7 +136,7 @@ export function activationsOf(steps: SortedMap<number, Step>, names: SortedSet<s
 /**
  * Orders each pair of lowerings of which one is of a deleted resource. The present constraints prevail if they contradict that. After a
  * restart of its daemon, only a probe shows that a former dependent is active, and has to stop first.
- * (spec/cluster/planner/former-order.mu:68)
+ * (spec/cluster/planner/former-order.mu:73)
  */
 export function orderLowerings(
   steps: SortedMap<number, Step>,
@@ -139,7 +147,7 @@ export function orderLowerings(
   let steps2: SortedMap<number, Step> = steps
   const passing = dropKeys(awaits, deleted)
   for (const [one, ids] of pairs(keepKeys(due, keysOf(awaits)))) {
-    const reached = without(closureOf(passing, valueAt(awaits, one, '72:38')), setOf<Lowering>([one]))
+    const reached = without(closureOf(passing, valueAt(awaits, one, '77:38')), setOf<Lowering>([one]))
     const earlier = has(deleted, one)
       ? union(idsOf(due, reached), probesOf(steps2, setOf<string>(reached.items.map(m => m.name))))
       : idsOf(due, intersect(reached, deleted))
@@ -147,8 +155,8 @@ export function orderLowerings(
       steps2 = put(
         steps2,
         id,
-        alter(valueAt(steps2, id, '77:7'), {
-          after: union(valueAt(steps2, id, '77:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
+        alter(valueAt(steps2, id, '82:7'), {
+          after: union(valueAt(steps2, id, '82:26').after, without(earlier, withSuccessorsAmong(steps2, id, earlier))),
         }),
       )
     }
@@ -156,7 +164,7 @@ export function orderLowerings(
   return steps2
 }
 
-/** Those of `some` that wait for step `id`. (spec/cluster/planner/former-order.mu:83) */
+/** Those of `some` that wait for step `id`. (spec/cluster/planner/former-order.mu:88) */
 export function withSuccessorsAmong(
   steps: SortedMap<number, Step>,
   id: number,
@@ -170,7 +178,7 @@ export function withSuccessorsAmong(
 /**
  * Makes the successors wait for the `stops`. A renamed resource would be found by its probe, and then be stopped under its old name. The
  * scheduler puts that probe before the stops of its dependents, so those orderings are removed.
- * (spec/cluster/planner/former-order.mu:88)
+ * (spec/cluster/planner/former-order.mu:93)
  */
 export function orderSuccessors(
   steps: SortedMap<number, Step>,
@@ -186,38 +194,38 @@ export function orderSuccessors(
     steps2 = put(
       steps2,
       id,
-      alter(valueAt(steps2, id, '90:46'), { after: without(valueAt(steps2, id, '90:65').after, probes) }),
+      alter(valueAt(steps2, id, '95:46'), { after: without(valueAt(steps2, id, '95:65').after, probes) }),
     )
   }
   for (const id2 of without(union(probes, activations), withPredecessors(steps2, stops)).items) {
     steps2 = put(
       steps2,
       id2,
-      alter(valueAt(steps2, id2, '92:5'), { after: union(valueAt(steps2, id2, '92:24').after, stops) }),
+      alter(valueAt(steps2, id2, '97:5'), { after: union(valueAt(steps2, id2, '97:24').after, stops) }),
     )
   }
   return steps2
 }
 
-/** The deleted resources that stay active in this transition. (spec/cluster/planner/former-order.mu:97) */
+/** The deleted resources that stay active in this transition. (spec/cluster/planner/former-order.mu:102) */
 export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, work: Work_): List<Resource> {
   const stopping = setOf<number | null>(
-    steps.values.filter(s => itemAt(work.actions, s.action, '98:76').task === 'Stop').map(
-      s => itemAt(work.actions, s.action, '98:20').resource
+    steps.values.filter(s => itemAt(work.actions, s.action, '103:76').task === 'Stop').map(
+      s => itemAt(work.actions, s.action, '103:20').resource
     ),
   )
   return new List<Resource>(
     work.top.items.filter(
-      r => has(deletion.operations, itemAt(work.resources, r, '102:11').name) &&
-        size(itemAt(work.resources, r, '102:61').active) !== 0 &&
+      r => has(deletion.operations, itemAt(work.resources, r, '107:11').name) &&
+        size(itemAt(work.resources, r, '107:61').active) !== 0 &&
         !has(stopping, r)
-    ).map(r => itemAt(work.resources, r, '100:5')),
+    ).map(r => itemAt(work.resources, r, '105:5')),
   )
 }
 
 /**
  * Whether a deleted resource that depended on this ticket is still active.
- * (spec/cluster/planner/former-order.mu:107)
+ * (spec/cluster/planner/former-order.mu:112)
  */
 export function isHeldByDeleted(work: Work_, ticket: string): boolean {
   return deletionsIn(work.cib).items.some(

@@ -18,9 +18,14 @@ fn inFormerOrder(inout steps: map<int, Step>, work: SchedulerState) {
     orderLowerings(steps, deletion.awaits, due, deleted)
     orderSuccessors(steps, idsOf(due, deleted), probes, activationsOf(steps, created + deletion.deferred))
     if stuck != [] {
-      // A file system stays mounted below a service that does not stop.
+      // A file system stays mounted below a service that does not stop, also if a later change has deleted it.
+      let orphans = { work.resources[r].name for r in work.top where work.resources[r].removed }
       let blocked = lowerings({ r.name for r in stuck }, taskStop)
-      let held = { one for one in deleted where closureOf(deletion.awaits, { one }) meets blocked }
+      let held = {
+        one
+        for one in keys(due)
+        where one.name in orphans and closureOf(deletion.awaits, { one }) meets blocked
+      }
       steps := steps - withSuccessors(steps, idsOf(due, held))
     }
     // A resource does not start beside its former self, unless that is unmanaged, and thus meant to be taken over.

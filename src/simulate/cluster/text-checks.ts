@@ -2,7 +2,7 @@
 
 import type { Execute } from '../../../gen/cluster/messages.ts'
 import type { Element } from '../../formats/cib/xml.ts'
-import { replicatorAt } from './daemon-state.ts'
+import { clusterAt, replicatorAt } from './daemon-state.ts'
 import type { Prediction } from './dry-runs.ts'
 import { isIsolated } from './fabric.ts'
 import { dependentsOf, type Layout, layoutOf, serviceOf } from './layouts.ts'
@@ -57,19 +57,19 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
       }
     Object.assign(site, { primitives: known })
     const staying = new Set(now.bundles.flatMap(one => one.members))
+    for (const bundle of old.bundles)
+      for (const [at, id] of bundle.members.entries()) {
+        const later = [...bundle.members.slice(at + 1), ...dependentsOf(old, bundle)]
+        if (!staying.has(id))
+          awaited.set(
+            id,
+            later.filter(one => !staying.has(one)),
+          )
+      }
     return (machine, epoch) => {
       const since = { ...versionAt(machine), epoch }
       for (const one of after) if (!before.includes(one)) created.set(one, since)
       for (const one of gone) deleted.set(one, since)
-      for (const bundle of old.bundles)
-        for (const [at, id] of bundle.members.entries()) {
-          const later = [...bundle.members.slice(at + 1), ...dependentsOf(old, bundle)]
-          if (!staying.has(id))
-            awaited.set(
-              id,
-              later.filter(one => !staying.has(one)),
-            )
-        }
     }
   }
 
@@ -97,8 +97,9 @@ export function watchTexts(world: World, isReliable: () => boolean): TextChecks 
     )
     if (task === 'start' || task === 'promote')
       check(!isHeld, 'staysHeld', `${machine.name} begins the ${task} of ${name}, which an operator has held`)
-    const early =
-      task === 'stop' && machine.resources.has(name) && awaited.get(name)?.find(id => machine.resources.has(id))
+    const isLeftOver = (id: string): boolean =>
+      machine.resources.has(id) && clusterAt(machine)?.cib.resources.items.some(one => one.name === id) === false
+    const early = task === 'stop' && isLeftOver(name) && awaited.get(name)?.find(isLeftOver)
     check(!early, 'stopsInOrder', `${machine.name} stops the deleted ${name} before ${early}`)
   }
 

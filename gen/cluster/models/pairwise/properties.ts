@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '843e4487e4f943c0a17d4d2c1945be341a11302cb6c5c0366c90b02be0304b89',
+  hash: 'ebc3e07b4d314f7aa2146e9a8f8fbc9e66b36b8eba0c61b9b3b61a4161961fb3',
   config: settings.fields,
   phases: [],
   state: rules.state,

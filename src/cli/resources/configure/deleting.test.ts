@@ -87,6 +87,12 @@ describe('a deletion', () => {
     expect(node().calls).toEqual(['stop alias', 'stop files', 'start www'])
   })
 
+  test('keeps its order behind a failed stop of an earlier one', async () => {
+    node().results.set('stop web', Promise.resolve({ status: 0, code: 1 }))
+    for (const id of ['web', 'files']) expect((await typed(`resource delete ${id}`)).status).toBe(1)
+    expect(node().calls).toEqual(['stop web'])
+  })
+
   test('does not undo what another operator does while the resource stops', async () => {
     const end = slow('batch')
     vi.stubEnv('VISUAL', "sed -i '/batch/,+0d; /disk=4/d'")
