@@ -42,11 +42,10 @@ export function successionsBetween(before: Element, after: Element): Succession[
     const equal = byDefinition.get(definition)
     if (equal)
       return { lineage, predecessors: equal, isCertain: equal.length >= (created.get(definition)?.length ?? 0) }
-    return {
-      lineage,
-      predecessors: byAgent.get(agentOf(after, lineage[0]))?.filter(isUnmatched) ?? [],
-      isCertain: false,
-    }
+    const agent = agentOf(after, lineage[0])
+    // A fence device with other parameters is another device, and may be needed at once.
+    const similar = agent.startsWith('stonith:') ? [] : (byAgent.get(agent) ?? [])
+    return { lineage, predecessors: similar.filter(isUnmatched), isCertain: false }
   })
 }
 

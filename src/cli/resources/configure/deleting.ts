@@ -1,10 +1,11 @@
 // The client's part in the deletion of active resources. The cluster stops them by itself (see `spec/cluster/deletions.mu`).
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { deletionProtocol } from '../../../../gen/cluster/versions.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import { pendingText } from '../../../runtime/resources/operator/wait.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../runtime/resources/status.ts'
-import type { Ask } from '../../shared/live.ts'
+import { type Ask, requestTimeoutMs } from '../../shared/live.ts'
 
 export interface Stops {
   /** The resources that have to stop. Fence devices are not among them, since they end with their configuration. */
@@ -24,15 +25,24 @@ function activeAmong({ resources }: ResourcesStatus, ids: readonly string[]): Re
 /** Refuses to delete a resource that the cluster cannot stop. */
 export async function stopsFor(node: Ask, deleted: readonly string[]): Promise<Stops> {
   if (deleted.length === 0) return noStops
-  const status = await node<ResourcesStatus>({ do: 'resources' })
+  const status = await statusOnRing(node)
   const active = activeAmong(status, deleted)
   const held = active.find(one => one.unmanaged || one.blocked)
-  if (!held) return { active: active.map(one => one.name), areOrdered: (status.protocol ?? 0) >= deletionProtocol }
+  if (!held) return { active: active.map(one => one.name), areOrdered: (status.protocol as number) >= deletionProtocol }
   const why = held.blocked ? 'blocked after a failure' : 'unmanaged or in maintenance'
   throw new Refusal(`${held.name} is ${why}, so it cannot be stopped. To delete it all the same, use --no-stop`)
 }
 
 const pollMs = 500
+
+/** Between two rings, the status has no protocol, and may not show what runs. */
+async function statusOnRing(node: Ask): Promise<ResourcesStatus> {
+  for (const deadline = performance.now() + requestTimeoutMs; performance.now() < deadline; await sleep(pollMs)) {
+    const status = await node<ResourcesStatus>({ do: 'resources' })
+    if (status.protocol !== undefined) return status
+  }
+  throw new Refusal('this node is not part of a running cluster, or the membership is changing. Nothing was changed')
+}
 
 /** Waits for these resources alone, since the rest of the cluster may be busy for much longer. Returns why one has not stopped. */
 export async function whyNotStopped(node: Ask, ids: readonly string[], timeout: number): Promise<string | undefined> {

@@ -120,6 +120,13 @@ test.each([
   await done(apply(plain.replaceAll('web', 'www').replace('Trial params disk=2', 'Other')))
 })
 
+test('a disabled fence device can be replaced by one with other parameters', async () => {
+  await done(apply(`${plain}primitive power stonith:fence_muster params ip=1\n`))
+  await done('resource disable power')
+  await done(apply(`${plain}primitive spare stonith:fence_muster params ip=2\n`))
+  expect(await exported()).not.toContain('Stopped')
+})
+
 test.each(['drbd-fence-by-handler', 'own-prefix'])("no change of structure escapes DRBD's ban %s", async prefix => {
   const text = `${plain}clone sites site meta promotable=true\n`
   await done(apply(text.replaceAll('files', 'former').replaceAll('sites', 'formers')))
