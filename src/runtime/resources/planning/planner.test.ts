@@ -44,3 +44,8 @@ test('any value passes to a thread, and comes back as the very same', () => {
   })
   fc.assert(property, { examples: [[large]] })
 })
+
+test('an abandoned plan is not computed on this thread instead', async () => {
+  const call = { name, argument: 1, compute: expect.unreachable }
+  await expect(realPlanner.inThread(call, AbortSignal.abort(new Error('abandoned')))).rejects.toThrow('abandoned')
+})
