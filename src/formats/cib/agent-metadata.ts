@@ -4,7 +4,7 @@ import { childrenOf, type Element, readVerbatim, within } from './xml.ts'
 /** The description that a resource or fence agent prints of itself (OCF resource agent API 1.1, "Meta-data"). */
 export interface AgentMetadata {
   /** The version of the API that the agent follows. It is empty if the agent names none. */
-  readonly standard: string
+  readonly ocfVersion: string
   readonly summary: string
   readonly description: string
   readonly parameters: readonly AgentParameter[]
@@ -33,7 +33,7 @@ export function readAgentMetadata(output: string): AgentMetadata | undefined {
   const { root } = readVerbatim(output.slice(Math.max(0, output.indexOf('<resource-agent'))), '')
   if (root?.name !== 'resource-agent') return undefined
   return {
-    standard: textOf(root, 'version'),
+    ocfVersion: textOf(root, 'version'),
     summary: textOf(root, 'shortdesc') || (root.attributes.shortdesc ?? ''),
     description: textOf(root, 'longdesc'),
     parameters: childrenOf(within(root, 'parameters'), 'parameter').map(parameterOf),

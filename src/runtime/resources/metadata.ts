@@ -41,10 +41,10 @@ export function agentMetadata(executor: Executor): (operation: Operation) => Pro
 }
 
 /** As in Pacemaker, an agent of OCF 1.0 with the action `reload` reloads every parameter that it does not declare as unique. */
-function metadataFrom({ standard, parameters, actions }: AgentMetadata): Metadata {
+function metadataFrom({ ocfVersion, parameters, actions }: AgentMetadata): Metadata {
   const has = (action: string): boolean => actions.some(one => one.name === action)
   const reloadable = parameters.flatMap(one => (has('reload-agent') && one.reloadable ? one.name : []))
-  const isLegacy = has('reload') && reloadable.length === 0 && !(Number.parseFloat(standard) >= 1.1)
+  const isLegacy = has('reload') && reloadable.length === 0 && !(Number.parseFloat(ocfVersion) >= 1.1)
   const groups = parameters.flatMap(({ name, unique, uniqueGroup }) =>
     uniqueGroup !== undefined || unique ? [[uniqueGroup ?? ` ${name}`, name] as const] : [],
   )
