@@ -68,7 +68,6 @@ Needs no value. By declaring it, this agent asks for one more stop when a planne
 <action name="start" timeout="20s"/>
 <action name="stop" timeout="20s"/>
 <action name="monitor" timeout="20s" interval="10s" depth="0"/>
-<action name="reload" timeout="20s"/>
 <action name="migrate_to" timeout="20s"/>
 <action name="migrate_from" timeout="20s"/>
 <action name="meta-data" timeout="5s"/>
