@@ -771,7 +771,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '65a6af9e49edef38c69bd6985d3f3ff7821215ece27d36a1682e0e34e6c0130d',
+  hash: '10953018a4e23cc0bdea943e92e9c468389556eae11b45040246a3a19c8b9ada',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

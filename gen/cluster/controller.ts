@@ -5265,7 +5265,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '51fc05125843446ca08e24b52163b9fd49f8fa5a1231ceed8b9588f88b8c81cf',
+  hash: '55fc60c340ffcdd509741053432a32f3c9fe66efd7e04996c2e0c7d1e3ff4a04',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -847,7 +847,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '28c7eccbb84a5af3018d1a8c0b755fab7ec34acf086d77403073e195d8037aa5',
+  hash: '003c06b400989bb74a9a935ba8486096f662a720bfc3aaffafaffa6662e2c824',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '1e39601f568b6a388f209db0e8edf233e0976190aebe0f0046ac95490081e6ff',
+  hash: '365cc19120d463b44f2af9248725f3a6a73c5d5d0199b5777efc6b4e93b6a3ed',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -477,7 +477,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '4e9c8a7ac81f365632a42942b83399581d390bae8e72a0019d94321eaa1d1bdd',
+  hash: '34ae24cb08e08b5e6ade3c88e44d1abff572c0018d859324d8750fbd8460b22b',
   config: settings.fields,
   phases: [],
   state: rules.state,

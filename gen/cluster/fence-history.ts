@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '8ddccea19745e64b7a4c52eb45df618bafe9822ed37d82f144a0e7dbd6907191',
+  hash: 'b6d0d7d062c9a691db4bec874b3c43a12d0315a318e5822d42d13ec8819fc0d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'ebb2a9e798487cd210097a90027aaa76dc7b19afed37ffd797dc37c4f264cd58',
+  hash: '94f1b1045cb021e18d7fd716e42f58c5ddda427e5930c4aa53dcd495a15bd971',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -482,7 +482,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '560429b8785aad641391df34f3f9c5691fcdf36e92771c521c4e8fb6890e74f1',
+  hash: '33f330a8f7aa5e3f9a8fdd13a07d2791caf10d7c52ea8bf6c8f77ccf0cf03a5a',
   config: settings.fields,
   phases: [],
   state: rules.state,

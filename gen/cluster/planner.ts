@@ -8,9 +8,11 @@ import {
   concat,
   emptyMap,
   emptySet,
+  has,
   intersect,
   keepKeys,
   keysOf,
+  mapValues,
   pairs,
   size,
   subset,
@@ -70,6 +72,7 @@ import {
   clearingsIn,
   endsClearedFailure,
   fencesAwayFailure,
+  monitorsOfStopped,
   probedResource,
   promotingAfterDemotions,
   promotingAfterProbes,
@@ -372,6 +375,21 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
       promotionRetry(plan.steps, alter(cluster, { cib }), work, input2.pausedPromotions, input2.protocol),
     ),
   })
+  const futile = input2.protocol >= rolesProtocol ? monitorsOfStopped(plan.steps) : emptySet<number>()
+  if (size(futile) !== 0) {
+    plan = alter(plan, {
+      steps: mapValues(
+        plan.steps,
+        (s4, id3) => has(futile, id3) ? alter(s4, { deed: Passes$({ kind: 'Passes' }) }) : s4,
+      ),
+    })
+    plan = alter(plan, {
+      replans: append(
+        plan.replans,
+        ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the stop of one instance also ends another' }),
+      ),
+    })
+  }
   plan = alter(plan, { notifiesOnce: !input2.urgent && notifiesBesideFencing(plan) })
   if (!input2.urgent) {
     plan = alter(plan, { locks: locksAfter(work, cluster.hosts, input2.locks) })
@@ -392,7 +410,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
 
 /**
  * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
- * (spec/cluster/planner.mu:182)
+ * (spec/cluster/planner.mu:187)
  */
 export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
   if (size(input2.doubted) === 0) {
@@ -408,12 +426,12 @@ export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string>
   return union(configured, intersect(input2.doubted, keysOf(input2.memory.unverified)))
 }
 
-/** spec/cluster/planner.mu:190 */
+/** spec/cluster/planner.mu:195 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:194 */
+/** spec/cluster/planner.mu:199 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
@@ -428,9 +446,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '207:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '212:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '208:37'), history), '208:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '213:37'), history), '213:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -443,7 +461,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:222) */
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:227) */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -454,7 +472,7 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
 
 /**
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:229)
+ * (spec/cluster/planner.mu:234)
  */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -464,7 +482,7 @@ export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: 
 
 /**
  * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:234)
+ * (spec/cluster/planner.mu:239)
  */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
@@ -492,7 +510,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:252) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:257) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -515,13 +533,13 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:268 */
+/** spec/cluster/planner.mu:273 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:271 */
+/** spec/cluster/planner.mu:276 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -546,7 +564,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:293)
+ * (spec/cluster/planner.mu:298)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -577,7 +595,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:314 */
+/** spec/cluster/planner.mu:319 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

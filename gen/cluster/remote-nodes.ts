@@ -1399,7 +1399,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '3a3e78b15e509fa7cc1102c89019232123074fb1c11ea9028aca853437b2ee20',
+  hash: '76c7c93f8f84a60daaa5ea1f9f2dd57736bb30980fae0f69380c68f4117aa46d',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -337,7 +337,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '16e043a8a47e51fadc59dc8a05402b1caae8325059156ecbcc0d51c1ac823e67',
+  hash: '40e7be1481c64659a70c2d6866fc6e496b20e41654c0e8229b64376653e6378e',
   config: settings.fields,
   phases: [],
   state: rules.state,

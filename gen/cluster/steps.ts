@@ -4,6 +4,7 @@ import { $delegated } from '../../src/core/delegation.ts'
 import { memoised } from '../../src/core/memo.ts'
 import {
   alter,
+  among,
   dropKeys,
   emptyMap,
   emptySet,
@@ -102,6 +103,9 @@ export type Identity = Rec & {
   readonly host: number | null
 }
 
+/** spec/cluster/steps.mu:162 */
+export type Placed = Rec & { readonly host: number; readonly name: string; readonly number: number | null }
+
 export const DeedShape: EnumShape = {
   kind: 'enum',
   name: 'Deed',
@@ -140,10 +144,22 @@ export const IdentityShape: RecordShape = {
   ],
 }
 
+export const PlacedShape: RecordShape = {
+  kind: 'record',
+  name: 'Placed',
+  tag: false,
+  fields: [
+    { name: 'host', shape: { kind: 'int' } },
+    { name: 'name', shape: { kind: 'text' } },
+    { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 const Identity$ = maker<Identity>('name', 'number', 'key', 'host')
 const Passes$ = maker<Deed>('kind')
 const Runs$ = maker<Deed>('kind', 'host', 'job')
+const Placed$ = maker<Placed>('host', 'name', 'number')
 const Fences$ = maker<Deed>('kind', 'host', 'action')
 const Releases$ = maker<Deed>('kind', 'host')
 const Forgives$ = maker<Deed>('kind', 'host', 'name')
@@ -399,7 +415,39 @@ export function demotesElsewhere(step: Step, name2: string, host: number): boole
   return false
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:147) */
+/**
+ * The recurring monitors that expect a resource to run where the graph leaves it stopped. After a broken migration, the scheduler may
+ * match two instances of an anonymous clone to the same resource on a node, and stop only one of them.
+ * (spec/cluster/steps.mu:148)
+ */
+export function monitorsOfStopped(steps: SortedMap<number, Step>): SortedSet<number> {
+  let stopping: SortedSet<Placed> = emptySet<Placed>()
+  let starting: SortedSet<Placed> = emptySet<Placed>()
+  let monitors: SortedMap<number, Placed> = emptyMap<number, Placed>()
+  for (const [id, s] of pairs(steps)) {
+    const it = s.deed
+    if (it.kind === 'Runs') {
+      const { host: h, job } = it
+      const placed = Placed$({ host: h, name: job.name, number: job.number })
+      if (job.task === taskStop) {
+        stopping = union(stopping, setOf<Placed>([placed]))
+      }
+      if (among<string>(job.task, taskStart, taskMigrateFrom)) {
+        starting = union(starting, setOf<Placed>([placed]))
+      }
+      if (job.interval > 0 && job.expected !== exitNotRunning) {
+        monitors = put(monitors, id, placed)
+      }
+    } else {}
+  }
+  return setOf<number>(
+    pairs(monitors).filter(([id2, placed2]) => has(stopping, placed2) && !has(starting, placed2)).map(
+      ([id2, placed2]) => id2
+    ),
+  )
+}
+
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:165) */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -413,29 +461,29 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:153) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:171) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '156:3')
+    round(turn, limit, '174:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
   return all
 }
 
-/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:164) */
+/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:182) */
 export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '167:3')
+    round(turn, limit, '185:3')
     let before2: SortedSet<number> = emptySet<number>()
     for (const id of more.items) {
-      before2 = union(before2, valueAt(steps, id, '169:41').after)
+      before2 = union(before2, valueAt(steps, id, '187:41').after)
     }
     more = only(without(before2, all), id2 => has(steps, id2))
     all = union(all, more)
@@ -445,7 +493,7 @@ export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet
 
 /**
  * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:177)
+ * (spec/cluster/steps.mu:195)
  */
 export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
   const kept = withPredecessors(steps, some)
@@ -453,7 +501,7 @@ export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<num
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:182 */
+/** spec/cluster/steps.mu:200 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -468,7 +516,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze` or `demote`. The
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
- * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:193)
+ * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:211)
  */
 export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   const policy = work.options.policy
@@ -497,7 +545,7 @@ export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Wo
   )
 }
 
-/** spec/cluster/steps.mu:213 */
+/** spec/cluster/steps.mu:231 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
@@ -505,7 +553,7 @@ export function isDoubtful(outcomes: List<Outcome>): boolean {
 /**
  * The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
  * stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
- * (spec/cluster/steps.mu:217)
+ * (spec/cluster/steps.mu:235)
  */
 export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return keepPairs(
@@ -515,8 +563,8 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
       it =>
         it.kind === 'Forgives'
           ? size(s.after) === 0 &&
-              isOnline(itemAt(cib.nodes, it.host, '223:36')) &&
-              itemAt(cib.nodes, it.host, '223:66').failures.items.some(f => f.name === it.name)
+              isOnline(itemAt(cib.nodes, it.host, '241:36')) &&
+              itemAt(cib.nodes, it.host, '241:66').failures.items.some(f => f.name === it.name)
           : false,
     ),
   )
@@ -524,7 +572,7 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
 
 /**
  * Whether a stop replaces a failed action whose fail count has been cleared. Until then its `on-fail` may keep the resource stopped.
- * (spec/cluster/steps.mu:229)
+ * (spec/cluster/steps.mu:247)
  */
 export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): boolean {
   return steps.values.some(
@@ -532,20 +580,20 @@ export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): bo
       s.deed,
       it =>
         it.kind === 'Runs' && it.job.task === taskStop
-          ? hasClearedFailure(outcomesOf(nodeHistoryOf(itemAt(cib.nodes, it.host, '232:101')), it.job))
+          ? hasClearedFailure(outcomesOf(nodeHistoryOf(itemAt(cib.nodes, it.host, '250:101')), it.job))
           : false,
     )
   )
 }
 
-/** spec/cluster/steps.mu:235 */
+/** spec/cluster/steps.mu:253 */
 export function hasClearedFailure(entries: List<Outcome>): boolean {
   return entries.items.some(o => isActionEntry(o) && showsFailure(o)) && !entries.items.some(o2 => o2.latest)
 }
 
 /**
  * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped or unpromoted.
- * (spec/cluster/steps.mu:239)
+ * (spec/cluster/steps.mu:257)
  */
 export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): boolean {
   let names: SortedSet<string> = emptySet<string>()
@@ -554,11 +602,11 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
     matched: {
       if (it.kind === 'Fences') {
         const { host: h } = it
-        if (!isOnline(itemAt(work.cib.nodes, h, '242:54'))) {
+        if (!isOnline(itemAt(work.cib.nodes, h, '260:54'))) {
           names = union(
             names,
             setOf<string>(
-              nodeHistoryOf(itemAt(work.cib.nodes, h, '247:38')).histories.items.filter(
+              nodeHistoryOf(itemAt(work.cib.nodes, h, '265:38')).histories.items.filter(
                 one => one.outcomes.items.some(o => showsFailure(o))
               ).map(one => one.name),
             ),
@@ -573,13 +621,13 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
   }
   return names.items.some(
     name2 => allNamed(work, name2).items.every(
-      r => itemAt(work.resources, r, '255:9').place === null ||
-        itemAt(work.resources, topOf(work, r), '256:14').promotable && !isFullyPromoted(work, name2)
+      r => itemAt(work.resources, r, '273:9').place === null ||
+        itemAt(work.resources, topOf(work, r), '274:14').promotable && !isFullyPromoted(work, name2)
     )
   )
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:260) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:278) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -603,7 +651,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:270)
+ * (spec/cluster/steps.mu:288)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -624,7 +672,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:284)
+ * find a resource to stop. (spec/cluster/steps.mu:302)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -638,7 +686,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:292 */
+/** spec/cluster/steps.mu:310 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -653,19 +701,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '303:56').name,
+    name: itemAt(work.resources, r, '321:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '304:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '322:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '305:54').name,
+    name: itemAt(work.resources, r, '323:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, taskMonitor, action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:314) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:332) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return taskStart
   if (task === 'Stop') return taskStop
@@ -678,10 +726,10 @@ export function agentActionOf(task: Task): string {
   return taskMonitor
 }
 
-/** spec/cluster/steps.mu:329 */
+/** spec/cluster/steps.mu:347 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '330:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '331:15')
+  const resource = itemAt(work.resources, r, '348:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '349:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -699,7 +747,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects a stopped resource.
- * (spec/cluster/steps.mu:348)
+ * (spec/cluster/steps.mu:366)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
@@ -719,18 +767,18 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:359)
+ * (spec/cluster/steps.mu:377)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '363:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '381:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '364:19').resource,
+        itemAt(work.actions, s.action, '382:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '365:22').removed &&
-                itemAt(work.resources, topOf(work, it), '365:52').promotable
+            ? itemAt(work.resources, it, '383:22').removed &&
+                itemAt(work.resources, topOf(work, it), '383:52').promotable
             : false,
       )
   )
@@ -739,35 +787,35 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:372)
+ * (spec/cluster/steps.mu:390)
  */
 export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    return isProbe(job) && itemAt(cib.nodes, h, '373:60').promotions.items.some(score => score.name === job.name)
+    return isProbe(job) && itemAt(cib.nodes, h, '391:60').promotions.items.some(score => score.name === job.name)
   }
   return false
 }
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:378)
+ * (spec/cluster/steps.mu:396)
  */
 export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
-    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '381:50').promotions.items.some(
+    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '399:50').promotions.items.some(
       score => score.name === command.job.name
     )
       ? startsAfterFailure(command, cib)
       : false)
 }
 
-/** spec/cluster/steps.mu:386 */
+/** spec/cluster/steps.mu:404 */
 export function startsAfterFailure(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (job.task === taskStart) {
-      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '388:42')), job).items.some(
+      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '406:42')), job).items.some(
         o => isActionEntry(o) && showsFailure(o)
       )
     }
@@ -779,14 +827,14 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
- * (spec/cluster/steps.mu:393)
+ * (spec/cluster/steps.mu:411)
  */
 export function isOfPromotable(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     return indices(work.resources).items.some(
-      r => itemAt(work.resources, r, '396:7').name === job.name &&
-        itemAt(work.resources, topOf(work, r), '396:46').promotable
+      r => itemAt(work.resources, r, '414:7').name === job.name &&
+        itemAt(work.resources, topOf(work, r), '414:46').promotable
     )
   }
   return false
@@ -795,7 +843,7 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
 /**
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
- * (spec/cluster/steps.mu:402)
+ * (spec/cluster/steps.mu:420)
  */
 export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
@@ -809,11 +857,11 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-/** spec/cluster/steps.mu:407 */
+/** spec/cluster/steps.mu:425 */
 export function isFullyPromoted(work: Work_, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '411:11').name === name2 && itemAt(work.resources, r, '411:46').next === promoted
+      r => itemAt(work.resources, r, '429:11').name === name2 && itemAt(work.resources, r, '429:46').next === promoted
     ),
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))

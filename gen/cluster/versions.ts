@@ -294,7 +294,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: 'b3d3024cd11b960ed7192761450f550f3f2d9405f523d20ed97a1ae83e1c33c4',
+  hash: '9b04291497d98961633b7113d7f3676fa32d632819abb00c8ad412c85400ca33',
   config: settings.fields,
   phases: [],
   state: rules.state,

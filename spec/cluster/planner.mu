@@ -28,8 +28,8 @@ use cluster/probes-first: probesFirst, withoutAnsweredProbes
 use cluster/rejoining: probingBeforeUnfencing, stoppingSurvivorsFirst, unfencingOnlyWithQuorum, withoutEarlyUnfencing
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/shutdown-locks: ShutdownLocks, locksAfter, locksInForce, withLocks
-use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fencesAwayFailure, probedResource,
-  promotingAfterDemotions, promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
+use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fencesAwayFailure, monitorsOfStopped,
+  probedResource, promotingAfterDemotions, promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
 use cluster/versions: deadManProtocol, gateProtocol, protocolVersion, rolesProtocol, unfencingProtocol
@@ -170,6 +170,11 @@ fn regularPlan(input: PlanInput): TransitionPlan {
   plan.replans :=
     [ReplanAfterActions(reason) for reason in reasonsToReplan(plan, input, awaitsProbes)]
       + promotionRetry(plan.steps, cluster with { cib: cib }, work, input.pausedPromotions, input.protocol)
+  let futile = if input.protocol >= rolesProtocol then monitorsOfStopped(plan.steps) else {}
+  if futile != {} {
+    plan.steps := { id: if id in futile then s with { command: PseudoAction } else s for id, s in plan.steps }
+    plan.replans := append(plan.replans, ReplanAfterActions("the stop of one instance also ends another"))
+  }
   plan.notifiesOnce := not input.urgent and notifiesBesideFencing(plan)
   if not input.urgent { plan.locks := locksAfter(work, cluster.hosts, input.locks) }
   if not keys(locksInForce(cluster, input.locks)) subset keys(plan.locks) {

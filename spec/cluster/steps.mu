@@ -143,6 +143,24 @@ fn demotesElsewhere(step: Step, name: text, host: int): bool = match step.comman
   _ => false
 }
 
+/// The recurring monitors that expect a resource to run where the graph leaves it stopped. After a broken migration, the scheduler may
+/// match two instances of an anonymous clone to the same resource on a node, and stop only one of them.
+fn monitorsOfStopped(steps: map<int, Step>): set<int> {
+  var stopping: set<Placed> = {}
+  var starting: set<Placed> = {}
+  var monitors: map<int, Placed> = {}
+  for id, s in steps {
+    if s.command is RunOperation(h, job) {
+      let placed = Placed(host: h, name: job.name, number: job.number)
+      if job.task == taskStop { stopping := stopping + { placed } }
+      if job.task in { taskStart, taskMigrateFrom } { starting := starting + { placed } }
+      if job.interval > 0 and job.expected != exitNotRunning { monitors[id] := placed }
+    }
+  }
+  return { id for id, placed in monitors where placed in stopping and placed not in starting }
+}
+type Placed = { host: int, name: text, number: int? }
+
 /// The resource that a step probes, if it is a probe.
 fn probedResource(step: Step): text? = match step.command {
   RunOperation(_, job) where isProbe(job) => Some(job.name)

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: '732faefaac49a34f8858cf57eaa0a55b47c120a59662ee90127cd6c3d88d85be',
+  hash: 'd69f71f37d48520603aabb504178a4bef6c1e25aed6b0a9bf3fd3196aa29890e',
   config: settings.fields,
   phases: [],
   state: rules.state,

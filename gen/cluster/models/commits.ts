@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: '9bba9cf352f4107b10bb03b372a9c54c103dafbab0ee6fc16e177429de735bc4',
+  hash: 'eef420dcd36b7b144cd7986af18a9a9f05422002c57110a68d9ba8ed9a0e7738',
   config: settings.fields,
   phases: [],
   state: rules.state,

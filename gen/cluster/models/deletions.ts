@@ -243,7 +243,7 @@ export const Services: Machine<ServicesConfig, ServicesState, {
   kind: 'machine',
   name: 'Services',
   module: 'cluster/models/deletions',
-  hash: '231db4402e3a15ebd77be3e000ccf7faa07407aed5038b8664d8ef0b13567836',
+  hash: '8b2be794754115416da644ec0a86c2d931f80a92437d6e8892912013758b3a07',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '6485168eeef63f15ac3575017687cf833c028a47d8f512e1ff742374a2a6a81b',
+  hash: '00dfa19cc4945e0f2874b6a08afc5e8b56bdccb5f2ff0750c74878f1910c1bb9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'e4cf38ccc494be59eaeb5bfa5a78378969167245e162f843e88bc24aaec5a58f',
+  hash: 'b043718a8c13792f50e6fcbca544dde1ab8e7b7006519491156ed2549bdb4510',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: 'd695aeacbbc28addf49c0d7099399fd0a85966fb58c9227ed7b16cfde3d985a8',
+  hash: '4f34f8b32319a56062932efb44301abe6b9121cdba619087b4f913a0a50da10e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '1b6528a058c123ef9bb0f50b714f001988dd812d570b97a383fb13997bd380c4',
+  hash: '05b4c325c7e4114294189e0b8fae7edd2988106e7bd405d51825b2702bfb4fbd',
   config: settings.fields,
   phases: [],
   state: rules.state,

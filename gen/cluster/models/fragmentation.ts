@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '643b12a6ed196c7727c5c3e208b940abbf8a26ef6221ea57f2dde6ea594a12a3',
+  hash: 'f1c478b47a1ef5f9f01f6c77ffbdc453b63320a13ccd5f4218bfc24b12a9b82c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'c3edc39116fee16689a61b735c74bb6998f2c7f80e734748f2795769a7c7462f',
+  hash: '1c7dcf8a6523165c61b84e39e23f3dc999fdd786018ea256603c44eaa8d69445',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'e1f8cf96c0d5e5a5d8f47d7dbbb351f2f9fe2ec63476ef85f7f105a27608cc46',
+  hash: 'ff965acd9e85241b58dab41e4d10cdf2d86316935f0b323fe329385d2ca960c5',
   config: settings.fields,
   phases: [],
   state: rules.state,

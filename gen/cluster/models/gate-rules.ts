@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'e4e82dfac01b6a399d4eaf801d4f26abd6826af6a28680f58b43923222a30ab4',
+  hash: '5385c4c06ab353f1321ad0b72e588730aa0d7eb378eb2d9c8a986ca58ea90115',
   config: settings.fields,
   phases: [],
   state: rules.state,

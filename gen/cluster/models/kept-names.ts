@@ -104,7 +104,7 @@ export const StoredNames: Machine<StoredNamesConfig, StoredNamesState> = {
   kind: 'monitor',
   name: 'StoredNames',
   module: 'cluster/models/kept-names',
-  hash: '920ac5596c47f97f196b801c69ef7da80ec003b4158d0929432c011e474f2161',
+  hash: 'cd1849033b2c1f3b79392d4a855169c17023d0f3370de8148f3709f32d8f86ef',
   config: settings.fields,
   phases: [],
   state: rules.state,

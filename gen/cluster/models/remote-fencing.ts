@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'ac5bb7556c918202aa909113b6b5f326a60f8fb877c42c296c652e352f5a53fd',
+  hash: '278f291945fb5cd3c0087815ca542713667f2580e734bc1b5a41ed2f32342ea1',
   config: settings.fields,
   phases: [],
   state: rules.state,

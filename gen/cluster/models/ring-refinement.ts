@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'c3f2101f7e44b53f6cfe7a6f49c7bd53f8ef0ebda2224b1083fb94f9528acd47',
+  hash: 'b4d9e11bf981300b7a3c6ef4656520a523d8dc9046559059c1d4d714223a355e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'd82e27a08f13f166ba1bab4967cbc69575cf045422409e7e7cc3389bb1844f50',
+  hash: '93f92bd35214511b8aac8e5808c86f2af1721ed55509c623fce35cff5010451d',
   config: settings.fields,
   phases: [],
   state: rules.state,

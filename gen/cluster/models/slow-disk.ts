@@ -251,7 +251,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: 'e7f6ebf22334a48a5cb3d50329498ba200bdaa9dbe98f30e18e2f953df657b42',
+  hash: '74aaf442f144377c0490249948a377aa1f17597b1733553ce9e5b03da76fa10d',
   config: settings.fields,
   phases: [],
   state: rules.state,

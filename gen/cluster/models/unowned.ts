@@ -157,7 +157,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '624b21b89239c77aa4218859ba9f1f5709ab64b05c683c51e019e5332c76e398',
+  hash: 'f94685cc9855f0a92083f11f31f237c01bb0436e759cff4c3ce5d8fe090d88c9',
   config: settings.fields,
   phases: [],
   state: rules.state,

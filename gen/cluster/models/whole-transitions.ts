@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '580e7d1f196991a248b5329abdc7dbe4125cb8d2074844fa1b35ad94da624e4a',
+  hash: 'ed82a0bb3a9896da387346b5cec36a25c4226260f2e4e7760cdaecf5ba0f4683',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '5cf9dd3ad4fdc9ac91a2373375cbd4c492e703a270737d6372d534d1858a40b1',
+  hash: '1793b9e41cc3c1c98f7d56c26ada6e4878f656c4affde03a0b27310e9c5bd808',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '3d4cd92d746adfb614334a7cc71ebfa1ceefc49d501a9c0d66aed53e0e2b3798',
+  hash: '38c5c67d97a276b8e90d0c66c52f16bdf34e78f6cc9778efa007e8f325765c69',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '2c3ae6b8649b842fa656be232e447a5e578102b8e37cb35aa72ddca3f355b6f3',
+  hash: 'ffb9a2127ec529d91dd74482a10159e6feed52ec03ce3ee25c02f1e0b64569c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

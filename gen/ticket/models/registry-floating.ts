@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '9e3fcd51497cbdbc9f373d5f5465ed9e086bfd92a6883c4bb5cb00590034ca6f',
+  hash: '25aee2f21d45d69e41e649e90183c19bd3dca0cb5ce8db73020255f5c7f0f1d5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -53,3 +53,10 @@ test('a deleted instance that only the gate remembers is not expected to stop', 
   expect(log).toContain('a1: [db is active')
   expect(log).not.toContain('a1: [db is no longer active')
 })
+
+test('an instance is not monitored after the stop of another that shared its resource in a broken migration', async () => {
+  const { violation, log } = await replay('shared-instance', 'drawn')
+  expect(violation).toBeUndefined()
+  expect(log).toContain('it is active on a1 and a2')
+  expect(log).not.toContain('recover worker:0')
+})

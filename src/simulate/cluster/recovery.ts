@@ -1,6 +1,7 @@
 import { type Role, recovered } from '../../../gen/cluster/properties.ts'
 import { oldestProtocol } from '../../../gen/cluster/versions.ts'
 import { mapOf, rec } from '../../core/value.ts'
+import { resourceStatuses } from '../../runtime/resources/status-resources.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { definitionOf, serialOf } from './cib.ts'
 import {
@@ -13,6 +14,7 @@ import {
   ticketAt,
 } from './daemon-state.ts'
 import { keptDown } from './daemons.ts'
+import { isDrawn } from './layouts.ts'
 import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
 import { type ExpectedCount, runnableIn } from './runnable.ts'
@@ -183,7 +185,10 @@ function checkChanges(world: World, operator: Operator, machine: Machine, quorum
     violate(world, 'lostUpdate', `${name} runs change ${serial} of the CIB, although a later one was acknowledged`)
   for (const [resource, definition] of definitions) {
     if (!resources.has(resource)) continue
-    if (quorumsIntersect && operator.inStandby(machine)) violate(world, 'staysInStandby', `${name} runs ${resource}`)
+    // A resource of the text may stay in maintenance, and hold up the stops of others.
+    const mayStay = isDrawn(resource) && resourceStatuses(cluster, []).some(one => one.maintenance)
+    if (quorumsIntersect && operator.inStandby(machine) && !mayStay)
+      violate(world, 'staysInStandby', `${name} runs ${resource}`)
     const primitive = resource.split(':')[0] as string
     const isDeleted = !cluster.cib.resources.items.some(one => one.name === primitive)
     if (isDeleted && isOnlyRemembered(world, machine, primitive)) continue

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: 'ebc3e07b4d314f7aa2146e9a8f8fbc9e66b36b8eba0c61b9b3b61a4161961fb3',
+  hash: '358ab2107ae4b292d68f69ba7f3412f4e7b79399ce58a42e07c036e0e8bbbdf2',
   config: settings.fields,
   phases: [],
   state: rules.state,
