@@ -5265,7 +5265,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '55fc60c340ffcdd509741053432a32f3c9fe66efd7e04996c2e0c7d1e3ff4a04',
+  hash: '6af1a41f36720dd4323649a0e73a01d3a6dbf2645666a7d23f6afa4dddf83564',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -8,6 +8,7 @@ import {
   dropKeys,
   emptyMap,
   emptySet,
+  first,
   has,
   indices,
   intersect,
@@ -15,6 +16,7 @@ import {
   keysOf,
   mapValues,
   meets,
+  merge,
   negate,
   only,
   pairs,
@@ -25,10 +27,12 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { contextOf } from '../cluster/gate/limits.ts'
 import { lastAction, mayRun, showsFailure } from '../cluster/history-entries.ts'
 import { nodeHistoryOf } from '../cluster/outcomes.ts'
 import { closureOf, lowerings, relate, stopOrderOf } from '../cluster/planner/stop-order.ts'
 import { lineage } from '../cluster/recovery.ts'
+import { defaultOperationTimeout } from '../cluster/steps.ts'
 import { dependencies, dependents } from '../cluster/ticket-loss.ts'
 import {
   type Cib,
@@ -37,10 +41,13 @@ import {
   type Lowering,
   type Operation,
   type Outcome,
+  type ResourceEntry,
   deletionsIn,
 } from '../policy/cib.ts'
 import { taskDemote, taskPromote, taskStart, taskStop } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
+import { unknown_ } from '../policy/state.ts'
+import { type Block, type Value, merged } from '../policy/values.ts'
 
 /**
  * What remains of a deleted resource's configuration until it has stopped.
@@ -54,11 +61,13 @@ const file = 'spec/cluster/deletions.mu'
 const { itemAt } = partialOps(file)
 
 const Deletion$ = maker<Deletion>('operations', 'awaits', 'created', 'deferred', 'tickets')
+const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
+const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const Deleted$ = maker<Constraint>('kind', '_1')
 
 /**
  * Fence devices work without being started, so nothing waits for them, and they wait for nothing.
- * (spec/cluster/deletions.mu:16)
+ * (spec/cluster/deletions.mu:20)
  */
 export function servicesIn(cib: Cib): SortedSet<string> {
   return setOf<string>(
@@ -68,7 +77,7 @@ export function servicesIn(cib: Cib): SortedSet<string> {
 
 /**
  * The record of a change, unless it deletes nothing or its deletions need none. `changed` lists the resources with new parameters.
- * (spec/cluster/deletions.mu:20)
+ * (spec/cluster/deletions.mu:24)
  */
 export function deletionsBetween(before2: Cib, after: Cib, changed: SortedSet<string>): SortedSet<Deletion> {
   const old = servicesIn(before2)
@@ -82,7 +91,9 @@ export function deletionsBetween(before2: Cib, after: Cib, changed: SortedSet<st
       before2.resources.items.filter(r2 => has(names, r2.name)).map(
         r2 => [
           r2.name,
-          new List<Operation>(r2.operations.items.filter(o => among<string>(o.name, taskStop, taskDemote))),
+          new List<Operation>(
+            List.of<string>(taskStop, taskDemote).items.map(task => effectiveOperation(before2, r2, task)),
+          ),
         ] as const
       ),
     ),
@@ -96,19 +107,56 @@ export function deletionsBetween(before2: Cib, after: Cib, changed: SortedSet<st
       dependencies(before2).items.filter(t => meets(dependents(before2, t), names)).map(t => t.ticket),
     ),
   })
-  return hasEffect(deletion) ? setOf<Deletion>([deletion]) : emptySet<Deletion>()
+  const hasOptions = size(concat(before2.operationDefaults, after.operationDefaults)) !== 0 ||
+    before2.resources.items.some(
+      r3 => has(names, r3.name) && r3.operations.items.some(o => among<string>(o.name, taskStop, taskDemote))
+    )
+  return hasOptions || relatesResources(deletion) ? setOf<Deletion>([deletion]) : emptySet<Deletion>()
 }
 
-/** spec/cluster/deletions.mu:39 */
-export function hasEffect(deletion: Deletion): boolean {
+/**
+ * An operation with the defaults that applied to it, since the same change may replace those.
+ * (spec/cluster/deletions.mu:47)
+ */
+export function effectiveOperation(cib: Cib, entry: ResourceEntry, task: string): Operation {
+  const context = alter(contextOf(entry), { operation: task, interval: 0 })
+  const own = first(
+    new List<SortedMap<string, Value>>(
+      entry.operations.items.filter(o => o.name === task && o.interval === 0).map(
+        o => merge(merged(o.blocks, context), o.values)
+      ),
+    ),
+  )
+  const timeout = Value$({
+    text: '',
+    truth: null,
+    score: null,
+    ms: defaultOperationTimeout,
+    number: null,
+    thousandths: null,
+  })
+  const values = merge(
+    merge(mapOf<string, Value>([['timeout', timeout]]), merged(cib.operationDefaults, context)),
+    own ?? emptyMap<string, Value>(),
+  )
+  return Operation$({
+    name: task,
+    interval: 0,
+    role: unknown_,
+    values: keepKeys(values, setOf<string>(['timeout', 'on-fail'])),
+    blocks: List.of<Block>(),
+  })
+}
+
+/** spec/cluster/deletions.mu:64 */
+export function relatesResources(deletion: Deletion): boolean {
   return size(union(union(deletion.created, deletion.deferred), deletion.tickets)) !== 0 ||
-    deletion.operations.values.some(operations => size(operations) !== 0) ||
     pairs(deletion.awaits).some(([one, others]) => others.items.some(other => other.name !== one.name))
 }
 
 /**
  * An operator may replace a resource whose stop has failed. A replacement with another agent then need not wait for it.
- * (spec/cluster/deletions.mu:45)
+ * (spec/cluster/deletions.mu:69)
  */
 export function successorsAmong(
   created: SortedSet<string>,
@@ -132,7 +180,7 @@ export function successorsAmong(
   )
 }
 
-/** spec/cluster/deletions.mu:51 */
+/** spec/cluster/deletions.mu:75 */
 export function failingToStop(cib: Cib): SortedSet<string> {
   let names: SortedSet<string> = emptySet<string>()
   for (const node of cib.nodes.items) {
@@ -146,7 +194,7 @@ export function failingToStop(cib: Cib): SortedSet<string> {
   return names
 }
 
-/** spec/cluster/deletions.mu:59 */
+/** spec/cluster/deletions.mu:83 */
 export function isFailedStop(entry: Outcome | null): boolean {
   if (entry !== null) {
     if (entry.task === taskStop) {
@@ -158,7 +206,7 @@ export function isFailedStop(entry: Outcome | null): boolean {
   }
 }
 
-/** The orderings that lead to these lowerings or from them. (spec/cluster/deletions.mu:63) */
+/** The orderings that lead to these lowerings or from them. (spec/cluster/deletions.mu:87) */
 export function partConnectedTo(
   awaits: SortedMap<Lowering, SortedSet<Lowering>>,
   given2: SortedSet<Lowering>,
@@ -173,21 +221,21 @@ export function partConnectedTo(
 
 /**
  * The resources that a constraint keeps from starting beside one of these, or before its stop.
- * (spec/cluster/deletions.mu:71)
+ * (spec/cluster/deletions.mu:95)
  */
 export function excludedBy(cib: Cib, names: SortedSet<string>): SortedSet<string> {
   let excluded: SortedSet<string> = emptySet<string>()
   for (const constraint of cib.constraints.items) {
     for (const pair of exclusionsOf(constraint).items) {
-      if (meets(primitivesIn(cib, itemAt(pair, 0, '75:28')), names)) {
-        excluded = union(excluded, primitivesIn(cib, itemAt(pair, 1, '76:50')))
+      if (meets(primitivesIn(cib, itemAt(pair, 0, '99:28')), names)) {
+        excluded = union(excluded, primitivesIn(cib, itemAt(pair, 1, '100:50')))
       }
     }
   }
   return excluded
 }
 
-/** spec/cluster/deletions.mu:83 */
+/** spec/cluster/deletions.mu:107 */
 export function exclusionsOf(constraint: Constraint): List<List<number>> {
   if (constraint.kind === 'Together') {
     const { _1: c } = constraint
@@ -209,16 +257,16 @@ export function exclusionsOf(constraint: Constraint): List<List<number>> {
   }
 }
 
-/** spec/cluster/deletions.mu:91 */
+/** spec/cluster/deletions.mu:115 */
 export function primitivesIn(cib: Cib, entry: number): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(e => has(lineage(cib, e), entry)).map(
-      e => itemAt(cib.resources, e, '92:5').name
+      e => itemAt(cib.resources, e, '116:5').name
     ),
   )
 }
 
-/** The records without the resources that are configured again. (spec/cluster/deletions.mu:95) */
+/** The records without the resources that are configured again. (spec/cluster/deletions.mu:119) */
 export function stillDeleted(deletions: SortedSet<Deletion>, cib: Cib): SortedSet<Deletion> {
   if (size(deletions) === 0) {
     return emptySet<Deletion>()
@@ -233,7 +281,7 @@ export function stillDeleted(deletions: SortedSet<Deletion>, cib: Cib): SortedSe
 
 /**
  * The records of which a node may still run a resource. `unprobed` lists those that a member's previous daemon may have left active.
- * (spec/cluster/deletions.mu:106)
+ * (spec/cluster/deletions.mu:130)
  */
 export function unfinished(deletions: SortedSet<Deletion>, cib: Cib, unprobed: SortedSet<string>): SortedSet<Deletion> {
   let active: SortedSet<string> = unprobed
@@ -246,7 +294,7 @@ export function unfinished(deletions: SortedSet<Deletion>, cib: Cib, unprobed: S
   return only(deletions, one => meets(keysOf(one.operations), active))
 }
 
-/** The CIB with these records in place of its earlier ones. (spec/cluster/deletions.mu:115) */
+/** The CIB with these records in place of its earlier ones. (spec/cluster/deletions.mu:139) */
 export function withDeletions(cib: Cib, deletions: SortedSet<Deletion>): Cib {
   const others = size(deletionsIn(cib)) === 0 ? cib.constraints : drop(cib.constraints, 1)
   return alter(cib, {

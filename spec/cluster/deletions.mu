@@ -4,12 +4,16 @@
 /// timeout. The controller instead keeps a `Deletion` for the change (see `cluster/controller/deletions`), and passes it to the planner
 /// as the constraint `Deleted`. `cluster/planner/former-order` applies it, and `cluster/models/deletions` has the models.
 
-use policy/cib: Cib, Constraint, Deletion, Lowering, OpHistoryEntry, deletionsIn
+use policy/cib: Cib, Constraint, Deletion, Lowering, OpHistoryEntry, Operation, ResourceEntry, deletionsIn
 use policy/ocf: taskDemote, taskPromote, taskStart, taskStop
 use policy/scores: infinity
+use policy/state: unknown
+use policy/values: Value, merged
+use cluster/gate/limits: contextOf
 use cluster/outcomes: lastAction, mayRun, nodeHistoryOf, showsFailure
 use cluster/planner/stop-order: Relation, closureOf, lowerings, relate, stopOrderOf
 use cluster/recovery: lineage
+use cluster/steps: defaultOperationTimeout
 use cluster/ticket-loss: dependencies, dependents
 
 /// Fence devices work without being started, so nothing waits for them, and they wait for nothing.
@@ -24,7 +28,7 @@ fn deletionsBetween(before: Cib, after: Cib, changed: set<text>): set<Deletion> 
   let now = servicesIn(after)
   let deletion = Deletion(
     operations: {
-      r.name: [o for o in r.operations where o.name in { taskStop, taskDemote }]
+      r.name: [effectiveOperation(before, r, task) for task in [taskStop, taskDemote]]
       for r in before.resources
       where r.name in names
     },
@@ -33,12 +37,32 @@ fn deletionsBetween(before: Cib, after: Cib, changed: set<text>): set<Deletion> 
     deferred: now & (changed + excludedBy(before, names)),
     tickets: { t.ticket for t in dependencies(before) where dependents(before, t) meets names }
   )
-  return if hasEffect(deletion) then { deletion } else {}
+  let hasOptions =
+    before.operationDefaults + after.operationDefaults != []
+      or exists r in before.resources: r.name in names and exists o in r.operations: o.name in { taskStop, taskDemote }
+  return if hasOptions or relatesResources(deletion) then { deletion } else {}
 }
 
-fn hasEffect(deletion: Deletion): bool =
+/// An operation with the defaults that applied to it, since the same change may replace those.
+fn effectiveOperation(cib: Cib, entry: ResourceEntry, task: text): Operation {
+  let context = contextOf(entry) with { operation: task, interval: 0 }
+  let own = first(
+    [merged(o.blocks, context) + o.values for o in entry.operations where o.name == task and o.interval == 0]
+  )
+  let timeout = Value(
+    text: "",
+    truth: None,
+    score: None,
+    ms: Some(defaultOperationTimeout),
+    number: None,
+    thousandths: None
+  )
+  let values = { "timeout": timeout } + merged(cib.operationDefaults, context) + (own ?? {})
+  return Operation(name: task, interval: 0, role: unknown, values: values & { "timeout", "on-fail" }, blocks: [])
+}
+
+fn relatesResources(deletion: Deletion): bool =
   deletion.created + deletion.deferred + deletion.tickets != {}
-    or (exists _, operations in deletion.operations: operations != [])
     or exists one, others in deletion.awaits: exists other in others: other.name != one.name
 
 /// An operator may replace a resource whose stop has failed. A replacement with another agent then need not wait for it.

@@ -18,7 +18,7 @@ mutant ForgetsStopTimeout of Controller on GroupDeleted {
 
 /// The former order ends with the daemon.
 mutant DeletionIsVolatile of Controller on GroupDeleted {
-  change `on start { emit FirstCib(cluster: config.initial) }` to `on start { deletions := {}  emit FirstCib(cluster: config.initial) }`
+  change `emit FirstCib(cluster: config.initial)` to `deletions := {}  emit FirstCib(cluster: config.initial)`
   caught by inTime
 }
 

@@ -49,7 +49,7 @@ const force = [
   '--force',
   'accept names that look mistyped, missing parameters, and agents that this node lacks',
 ] as const
-const noStop = ['--no-stop', 'delete resources even if they cannot be stopped, and do not wait for that'] as const
+const noStop = ['--no-stop', 'delete unmanaged and blocked resources too, and do not wait for any stop'] as const
 const showSecrets = ['--show-secrets', 'do not mask passwords'] as const
 const score = ['--score <score>', 'an integer, INFINITY or -INFINITY (default: INFINITY)'] as const
 const id = ['--id <id>', 'its name (default: made from the operands)'] as const

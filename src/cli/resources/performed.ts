@@ -14,7 +14,7 @@ export async function watchActions(
   return async after => {
     const now = await actionCounts(node)
     const ran = (resource: string, task: string, at: string): boolean =>
-      now.get(keyOf(resource, task, at)) !== known.get(keyOf(resource, task, at))
+      now.has(keyOf(resource, task, at)) && now.get(keyOf(resource, task, at)) !== known.get(keyOf(resource, task, at))
     const moves = placementChanges(was, placementsOf(after)).map(one =>
       one.from && one.nodes.some(at => ran(one.resource, 'migrate_from', at))
         ? { ...one, what: 'Migrate' as const }

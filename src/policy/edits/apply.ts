@@ -167,7 +167,7 @@ function remainderOf(one: CibObject, defined: Objects, context: Context): CibObj
   const { section, element } = one
   if (section === 'nodes' || isEmptySet(one) || (isState(one) && namesIn(element).every(id => defined.has(id))))
     return one
-  if (section !== 'crm_config' || within(element, 'rule')) return undefined
+  if (!optionSections.includes(section) || within(element, 'rule')) return undefined
   const others = [...defined.values()].flatMap(other => (other.section === section ? other.element.children : []))
   const children = element.children.filter(
     pair => !others.some(other => other.attributes.name === pair.attributes.name),

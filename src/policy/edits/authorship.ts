@@ -1,7 +1,8 @@
 // What a CIB records about the origin of its values, so that an older file does not undo them. Pacemaker's schema has no place for that,
 // so it is kept in ids, which a text leaves out.
 
-import { clusterOptions, metaOptions } from '../../formats/cib/option-names.ts'
+import { optionSections } from '../../formats/cib/crm/objects.ts'
+import { clusterOptions, metaOptions, operationOptions } from '../../formats/cib/option-names.ts'
 import { descendants } from '../../formats/cib/text/elements.ts'
 import { element } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
@@ -29,7 +30,11 @@ export function withAuthor(before: Element, after: Element, author: Author, isKn
     const { name = '', value } = pair.attributes
     const id = `${idOf(pair).replace(/-by-tool$/, '')}-by-${author}`
     const isWritten = author === 'agent' ? old.get(idOf(pair)) !== value : !old.has(idOf(pair))
-    const isOption = (set.name === 'meta_attributes' ? metaOptions : clusterOptions).has(name)
+    const options =
+      section === 'op_defaults' ? operationOptions : section === 'crm_config' ? clusterOptions : metaOptions
+    // A stop of all resources by their defaults is a hold, which a file removes only if a file has set it.
+    const isOption =
+      set.name !== 'utilization' && options.has(name) && !(section === 'rsc_defaults' && resourceHolds.has(name))
     const isData = set.name === 'instance_attributes' || section === 'nodes' ? author === 'agent' : !isOption
     const isFree = authorOf(pair) !== 'agent' && !referred.has(idOf(pair)) && !taken.has(id)
     return isWritten && isData && isFree && !isKnown(section, set, pair)
@@ -42,10 +47,8 @@ export function withAuthor(before: Element, after: Element, author: Author, isKn
       child.name === 'nvpair' ? labelled(section, one, child) : visit(section, child),
     ),
   })
-  return ['crm_config', 'nodes', 'resources'].reduce(
-    (root, name) => withSection(root, name, all => all.map(one => visit(name, one))),
-    after,
-  )
+  const sections = ['nodes', 'resources', ...optionSections].filter(name => within(after, 'configuration', name))
+  return sections.reduce((root, name) => withSection(root, name, all => all.map(one => visit(name, one))), after)
 }
 
 /** Whether a pair is recognised without a label. */

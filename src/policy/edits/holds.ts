@@ -4,13 +4,14 @@
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { documentOf, resolved, resolvedChildren } from '../document.ts'
 import { WrongRequest } from '../wrong-request.ts'
-import { isOverridden, plainValue, withOverride } from './authorship.ts'
+import { authorOf, isOverridden, plainValue, withOverride } from './authorship.ts'
 import { type Hold, resourceHolds } from './hold-values.ts'
 import { keepingBans } from './kept-bans.ts'
 import { isRestartSet } from './roles.ts'
+import { asWrittenBy } from './running-state.ts'
 import { type Lineage, outermostCovering, type Succession, successionsBetween, withTemplate } from './succession.ts'
 import { idOf, membersOf } from './tree.ts'
-import { withValue } from './values.ts'
+import { ownValue, type ValueSet, withValue } from './values.ts'
 
 /** A `file` may be older than the commands that operators have given. An `edit` began with the present text. */
 export type Origin = 'file' | 'edit'
@@ -29,7 +30,23 @@ export interface Restructuring {
 export function keepingHolds(before: Element, after: Element, given: Restructuring = {}): Element {
   const how = { stated: () => undefined, note: () => undefined, refuse: refuseCommand, ...given }
   const held = [...resourceHolds].reduce((root, [name, hold]) => keepingHold(before, root, name, hold, how), after)
-  return keepingBans(before, held, how)
+  return keepingBans(before, how.origin === 'file' ? keepingWritten(before, held) : held, how)
+}
+
+/** Gives a renamed primitive the values that tools have written on it, unless the file sets them. */
+function keepingWritten(before: Element, after: Element): Element {
+  let root = after
+  for (const { lineage, predecessors, isCertain } of successionsBetween(before, after)) {
+    const [[former] = [], ...others] = predecessors
+    if (!former || !isCertain || others.length > 0 || idOf(former) === idOf(lineage[0])) continue
+    for (const set of former.children)
+      for (const pair of set.children) {
+        const [author, kind, { name = '', value = '' }] = [authorOf(pair), set.name as ValueSet, pair.attributes]
+        if (author && ownValue(lineage[0], kind, name) === undefined)
+          root = asWrittenBy(author, root, withValue(root, idOf(lineage[0]), kind, { name, value }))
+      }
+  }
+  return root
 }
 
 function refuseCommand(_: string, message: string): never {

@@ -1,4 +1,4 @@
-import { type CibObject, topology } from '../../formats/cib/crm/objects.ts'
+import { type CibObject, optionSections, topology } from '../../formats/cib/crm/objects.ts'
 import { namesIn } from '../../formats/cib/read-cib.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { isSetByCommand, shownObjects } from './running-state.ts'
@@ -20,8 +20,8 @@ export function emptiedSections(before: Element, after: Element, deleted: readon
     if (section === 'constraints') return !namesIn(element).some(id => deleted.includes(id))
     if (section === topology)
       return element.children.some(level => !level.attributes.devices?.split(',').some(id => deleted.includes(id)))
-    // The properties that commands have set stay, even if the file has none.
-    return section !== 'crm_config' || element.children.some(pair => !isSetByCommand(section, element, pair))
+    // The options that commands have set stay, even if the file has none.
+    return !optionSections.includes(section) || element.children.some(pair => !isSetByCommand(section, element, pair))
   }
   const hasAny = (all: readonly CibObject[], name: string): boolean =>
     all.some(one => one.section === name && counts(one))

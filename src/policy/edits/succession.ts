@@ -3,6 +3,7 @@
 import { meaningOf } from '../../formats/cib/crm/meaning.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { grouped } from '../lookup.ts'
+import { authorOf } from './authorship.ts'
 import { idOf } from './tree.ts'
 
 /** A primitive and its ancestors, innermost first. */
@@ -10,7 +11,7 @@ export type Lineage = readonly [Element, ...Element[]]
 
 export interface Succession {
   readonly lineage: Lineage
-  /** The primitive of the same id. For a new one, the deleted primitives that have its agent, and if possible its parameters. */
+  /** The primitives that have left it their agent and parameters; or else the one of the same id, or the deleted ones with its agent. */
   readonly predecessors: readonly Lineage[]
   /** It is one of them. Otherwise it may as well be another service. */
   readonly isCertain: boolean
@@ -26,20 +27,23 @@ export function lineagesIn(root: Element): Lineage[] {
 export function successionsBetween(before: Element, after: Element): Succession[] {
   const [old, now] = [lineagesIn(before), lineagesIn(after)]
   const byId = new Map(old.map(one => [idOf(one[0]), one]))
-  const ids = new Set(now.map(([one]) => idOf(one)))
-  const deleted = old.filter(([one]) => !ids.has(idOf(one)))
+  const wanted = new Map(now.map(([one]) => [idOf(one), definitionOf(after, one)]))
+  const stays = ([one]: Lineage): boolean => definitionsOf(before, one).includes(wanted.get(idOf(one)) ?? '')
+  const deleted = old.filter(([one]) => !wanted.has(idOf(one)))
   const byAgent = grouped(deleted.map(one => [agentOf(before, one[0]), one] as const))
-  const byDefinition = grouped(deleted.map(one => [definitionOf(before, one[0]), one] as const))
-  const created = grouped(
-    now.flatMap(([one]) => (byId.has(idOf(one)) ? [] : [[definitionOf(after, one), one] as const])),
+  // A primitive may also leave its definition to another, and keep its id for a new one.
+  const byDefinition = grouped(
+    old.filter(one => !stays(one)).flatMap(one => definitionsOf(before, one[0]).map(it => [it, one] as const)),
   )
+  const isNew = (id: string): boolean => !byId.has(id) || !stays(byId.get(id) as Lineage)
+  const created = grouped([...wanted].flatMap(([id, definition]) => (isNew(id) ? [[definition, id] as const] : [])))
   // A deleted primitive that has an exact successor is no candidate for the others.
-  const isUnmatched = ([one]: Lineage): boolean => !created.has(definitionOf(before, one))
+  const isUnmatched = ([one]: Lineage): boolean => !definitionsOf(before, one).some(it => created.has(it))
   return now.map(lineage => {
-    const same = byId.get(idOf(lineage[0]))
-    if (same) return { lineage, predecessors: [same], isCertain: true }
-    const definition = definitionOf(after, lineage[0])
-    const equal = byDefinition.get(definition)
+    const id = idOf(lineage[0])
+    const [same, definition] = [byId.get(id), wanted.get(id) as string]
+    const equal = isNew(id) ? byDefinition.get(definition) : undefined
+    if (same && !equal) return { lineage, predecessors: [same], isCertain: true }
     if (equal)
       return { lineage, predecessors: equal, isCertain: equal.length >= (created.get(definition)?.length ?? 0) }
     const agent = agentOf(after, lineage[0])
@@ -67,6 +71,25 @@ function agentOf(root: Element, primitive: Element): string {
 function definitionOf(root: Element, primitive: Element): string {
   const sets = withTemplate(root, primitive).flatMap(one => childrenOf(one, 'instance_attributes'))
   return agentOf(root, primitive) + meaningOf({ ...primitive, attributes: {}, children: sets }, new Set())
+}
+
+/** A text may or may not have the parameters that an agent has written. */
+function definitionsOf(root: Element, primitive: Element): string[] {
+  const children = primitive.children.map(set => ({ ...set, children: set.children.filter(one => !authorOf(one)) }))
+  return [...new Set([primitive, { ...primitive, children }].map(one => definitionOf(root, one)))]
+}
+
+/** The primitives whose parameters pass to another id, while their own id stays. Each comes with that other id. */
+export function handedOver(before: Element, after: Element): (readonly [former: string, heir: string])[] {
+  const all = successionsBetween(before, after)
+  const ids = new Set(all.map(one => idOf(one.lineage[0])))
+  const hasParameters = (one: Element): boolean =>
+    childrenOf(one, 'instance_attributes').some(set => set.children.length > 0)
+  return all.flatMap(({ lineage: [heir], predecessors }) =>
+    predecessors.flatMap(([one]) =>
+      idOf(one) !== idOf(heir) && ids.has(idOf(one)) && hasParameters(one) ? [[idOf(one), idOf(heir)] as const] : [],
+    ),
+  )
 }
 
 /** For each of the `chosen` primitives, its outermost ancestor in which no other primitive has a predecessor; or else itself. */

@@ -45,6 +45,21 @@ describe('a deletion', () => {
     expect(await epochs()).toBe(2)
   })
 
+  test.each([
+    ['op_defaults timeout=55s\n', 'op_defaults timeout=1s\n', 55_000],
+    ['op_defaults timeout=55s\n', '', 55_000],
+    ['', 'op_defaults timeout=1s\n', 20_000],
+  ])('keeps the timeout if %j becomes %j', async (before, after, timeout) => {
+    await done(apply(text + before))
+    await done(apply(withoutBatch + after))
+    expect(node().operations.get('stop batch')).toMatchObject({ timeout })
+  })
+
+  test('is needed before an active resource leaves its parameters to another', async () => {
+    const reused = `${text.replace('disk=4', 'disk=5')}primitive older ocf:muster:Trial params disk=4\n`
+    await refused(`cib apply ${saved(reused)}`, 'older would get the parameters with which batch is active')
+  })
+
   test('leaves the other members of a group running', async () => {
     await done('resource delete alias --wait')
     expect(node().calls).toEqual(['stop alias'])
@@ -69,7 +84,7 @@ describe('a deletion', () => {
   test('is refused for a resource that the cluster cannot stop', async () => {
     await done('maintenance on')
     await refused('resource delete web', 'use --no-stop')
-    expect(await done('resource delete web --no-stop')).toContain('Deleted: web')
+    expect(await done('resource delete web --no-stop --wait')).toMatch(/Deleted: web\ndone/)
   })
 
   test('whose stop fails stays visible, and holds up what would be unsafe until a cleanup', async () => {

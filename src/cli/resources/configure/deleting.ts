@@ -2,6 +2,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { deletionProtocol } from '../../../../gen/cluster/versions.ts'
+import type { Element } from '../../../formats/cib/xml.ts'
+import { handedOver } from '../../../policy/edits/succession.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import { pendingText } from '../../../runtime/resources/operator/wait.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../runtime/resources/status.ts'
@@ -30,7 +32,25 @@ export async function stopsFor(node: Ask, deleted: readonly string[]): Promise<S
   const held = active.find(one => one.unmanaged || one.blocked)
   if (!held) return { active: active.map(one => one.name), areOrdered: (status.protocol as number) >= deletionProtocol }
   const why = held.blocked ? 'blocked after a failure' : 'unmanaged or in maintenance'
-  throw new Refusal(`${held.name} is ${why}, so it cannot be stopped. To delete it all the same, use --no-stop`)
+  throw new Refusal(
+    `${held.name} is ${why}, so it cannot be stopped. To delete it all the same, use --no-stop. ` +
+      'Its own settings then end with it, so the cluster tries to stop it, unless the cluster or its node is in maintenance',
+  )
+}
+
+/** The cluster would find such a service by its new id, and then stop it by the old one. */
+export async function refuseHandover(node: Ask, before: Element, after: Element): Promise<void> {
+  const pairs = handedOver(before, after)
+  if (pairs.length === 0) return
+  const active = activeAmong(
+    await statusOnRing(node),
+    pairs.map(([former]) => former),
+  )
+  const [former, heir] = pairs.find(([id]) => active.some(one => one.name === id)) ?? []
+  if (former === undefined) return
+  throw new Refusal(
+    `${heir} would get the parameters with which ${former} is active. Rename ${former} in one change, and use its name again in the next`,
+  )
 }
 
 const pollMs = 500

@@ -120,6 +120,28 @@ test.each([
   await done(apply(plain.replaceAll('web', 'www').replace('Trial params disk=2', 'Other')))
 })
 
+test.each(['resource disable web', 'resource ban web alpha'])(
+  '"%s" follows a service that leaves its name to another',
+  async command => {
+    const loose = plain.replace(/^group.*/m, '')
+    await done(apply(loose))
+    await done(`${command} --wait`)
+    await typed(apply(`${loose.replace('disk=2', 'disk=3')}primitive older ocf:muster:Trial params disk=2\n`))
+    expect([active(), await exported()]).toEqual([['files'], expect.stringContaining('"older"')])
+  },
+)
+
+test('a stop by the defaults stays if a tool has set it, but not if a file has', async () => {
+  await done(apply(`${plain}rsc_defaults target-role=Stopped\n`))
+  await done(apply(plain))
+  expect(active()).toHaveLength(2)
+  await tool('crm_attribute -t rsc_defaults -n target-role -v Stopped')
+  await tool('crm_attribute -t op_defaults -n depth -v 10', 'web')
+  expect(await done(apply(plain))).toContain('No change')
+  await done(apply(`${plain}rsc_defaults resource-stickiness=1\n`))
+  expect(active()).toEqual([])
+})
+
 test('a disabled fence device can be replaced by one with other parameters', async () => {
   await done(apply(`${plain}primitive power stonith:fence_muster params ip=1\n`))
   await done('resource disable power')
@@ -166,13 +188,17 @@ test('what agents and hooks have written stays, whatever its name', async () => 
   )
   await tool('crm_attribute -N alpha -l forever -n copy -v outdated', 'web')
   await tool('crm_attribute -t crm_config -s ours -n leader -v beta', 'web')
-  await tool('crm_resource -r web -p cookie -v 7', 'web')
+  await tool('crm_resource -r web -p round -v 7', 'web')
   await tool('crm_resource -r web -m -p generation -v 8')
   await tool('crm_resource -r web -z -p slots -v 9')
   await tool('crm_attribute -n by-hook -v 10')
   for (const text of [plain, stale]) expect(await done(apply(text))).toContain('No change')
   await done(apply(plain.replace('disk=2', 'disk=3')))
   for (const value of ['outdated', 'beta', '7', '8', '9', '10']) expect(await exported()).toContain(`value="${value}"`)
+  const renamed = plain.replace('disk=2', 'disk=3').replaceAll('web', 'www')
+  await done(apply(renamed))
+  expect(await done('cib show')).toMatch(/www.*round=7.*generation=8.*slots=9/s)
+  expect(await done(apply(renamed))).toContain('No change')
   await done('cib rollback 3 --force')
   expect(await exported()).toContain('name="leader" value="beta"')
 })

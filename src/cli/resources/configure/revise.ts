@@ -11,7 +11,7 @@ import { type Agreed, patchBetween, rebased, type Store, swapped } from '../../.
 import { type Edit, idOf, membersOf, withSection } from '../../../policy/edits/tree.ts'
 import { WrongRequest } from '../../../policy/wrong-request.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
-import { type Ask, cibIn, type NodeRequest } from '../../shared/live.ts'
+import { type Ask, cibIn, type NodeRequest, Unreachable } from '../../shared/live.ts'
 import {
   type Change,
   type ChangeOptions,
@@ -23,7 +23,7 @@ import {
 } from '../change.ts'
 import { started, stranded } from '../goals.ts'
 import { Agents } from './agents.ts'
-import { noStops, type Stops, stopsFor, whyNotStopped } from './deleting.ts'
+import { noStops, refuseHandover, type Stops, stopsFor, whyNotStopped } from './deleting.ts'
 import { type Mistake, newMistakes } from './mistakes.ts'
 
 export interface ReviseOptions extends ChangeOptions {
@@ -87,6 +87,7 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
   const before = base ?? (await storedCib(node))
   const after = fitted(edit(before), before)
   await check(node, before, after, revision, options)
+  if (!options.force) await refuseHandover(node, before, after)
   const revised = revisedBetween(before, after)
   const { deleted } = revised
   const emptied = confirm && revised.changed ? emptiedSections(before, after, deleted) : []
@@ -97,18 +98,23 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
   async function make(): Promise<ChangeResult> {
     if (deleted.length + emptied.length > 0) {
       // The operator is not asked about a change that the node would refuse.
-      await cibChange({ ...request, dryRun: true } as NodeRequest, undefined, 'checked').make(node)
+      const trial = { ...request, dryRun: true, epoch: Number(before.attributes.epoch) } as NodeRequest
+      await cibChange(trial, undefined, 'checked').make(node).catch(unlessStale)
       await confirm?.({ deleted, emptied })
     }
     const { active, areOrdered } = await stops()
     const agreed = { before, after, edit }
     if (!areOrdered && active.length > 0) return afterDisabling(node, agreed, active, summary, options)
     const made = await swapped(storeAt(node, summary), agreed)
-    const problem = active.length > 0 ? await whyNotStopped(node, active, timeoutMsOf(options)) : undefined
+    const stored = `The change is stored as epoch ${made.epoch}`
+    if (active.length === 0) return made
+    const problem = await whyNotStopped(node, active, timeoutMsOf(options)).catch((error: Error) => {
+      throw error instanceof Unreachable
+        ? new Unreachable(`${error.message}\n${stored}, and the cluster completes it`)
+        : error
+    })
     if (problem === undefined) return made
-    throw new Refusal(
-      `${problem}\nThe change is stored as epoch ${made.epoch}. See muster resource status for what is left`,
-    )
+    throw new Refusal(`${problem}\n${stored}. See muster resource status for what is left`)
   }
 
   const created = resourcesOnlyIn(after, before).filter(one => one.name === 'primitive')
@@ -168,11 +174,13 @@ function storeAt(node: Ask, summary: string): Store<ChangeResult> {
   }
   return {
     read: () => storedCib(node),
-    write: (...change) =>
-      write(...change).catch((error: unknown) =>
-        error instanceof Refusal && error.message.startsWith('stale version') ? undefined : Promise.reject(error),
-      ),
+    write: (...change) => write(...change).catch(unlessStale),
   }
+}
+
+function unlessStale(error: unknown): undefined {
+  if (error instanceof Refusal && error.message.startsWith('stale version')) return undefined
+  throw error
 }
 
 /** During a rolling upgrade, only a change that disables the resources stops them in their order. */
