@@ -182,9 +182,10 @@ export function createRequests(
 
   function withResource(name: string | undefined, then: () => Result | Promise<Result>): Result | Promise<Result> {
     if (name === undefined || cluster().cib.resources.items.some(one => one.name === name)) return then()
-    // The status also lists removed resources that may still be running.
+    // A deleted resource may still be running, or have a failure.
+    if (cluster().cib.nodes.items.some(({ peer }) => peer?.histories.items.some(one => one.name === name)))
+      return then()
     const known = (resourcesStatus(node, state())?.resources ?? []).map(one => one.name)
-    if (known.includes(name)) return then()
     return { error: `there is no resource ${name}; there are ${known.slice(0, 20).join(', ') || 'none'}` }
   }
 

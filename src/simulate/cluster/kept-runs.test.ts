@@ -60,3 +60,9 @@ test('an instance is not monitored after the stop of another that shared its res
   expect(log).toContain('it is active on a1 and a2')
   expect(log).not.toContain('recover worker:0')
 })
+
+test('the failed probe of a deleted resource can be cleaned up by its name', async () => {
+  const { violation, log } = await replay('failed-orphan', 'drawn')
+  expect(violation).toBeUndefined()
+  expect(log).not.toContain('there is no resource address')
+})

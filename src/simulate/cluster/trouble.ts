@@ -33,14 +33,18 @@ export function retiredWithTrouble({ setup: { troubled = '' }, machines }: World
   )
 }
 
-/** A settled member that still shows a failure of the resource. */
+/** A settled member that still shows a failure of the resource. A deleted one is not probed again, so one cleanup is all that can be done. */
 export function memberShowingTrouble({ setup: { troubled }, machines }: World): Machine | undefined {
-  const showsTrouble = (machine: Machine): boolean =>
-    (clusterAt(machine)?.cib.nodes.items ?? []).some(({ peer }) =>
-      peer?.histories.items.some(
-        one => peer.online > 0 && one.name === troubled && one.outcomes.items.some(showsFailure),
-      ),
+  function showsTrouble(machine: Machine): boolean {
+    const cib = clusterAt(machine)?.cib
+    const isConfigured = cib?.resources.items.some(one => one.name === troubled)
+    const histories = (cib?.nodes.items ?? []).flatMap(({ peer }) =>
+      peer && peer.online > 0 ? peer.histories.items : [],
     )
+    return histories.some(
+      one => one.name === troubled && (isConfigured || !one.cleanedUp) && one.outcomes.items.some(showsFailure),
+    )
+  }
   return troubled === undefined
     ? undefined
     : machines.find(one => isQuorate(one) && isSettled(one) && showsTrouble(one))
