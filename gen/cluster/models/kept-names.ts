@@ -63,13 +63,13 @@ function react(name: string): Reaction<StoredNamesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/kept-names.mu:15 */
+/** spec/cluster/models/kept-names.mu:13 */
 function onPlanned(x: StoredNamesWork, { cluster }: Planned, node: NodeId): void {
   if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
-  x.assert(1, 'keepsStoredName', itemAt(cluster.cib.nodes, valueAt(cluster.hosts, 3, '17:47'), '17:29').name === 'y')
+  x.assert(1, 'keepsStoredName', itemAt(cluster.cib.nodes, valueAt(cluster.hosts, 3, '15:47'), '15:29').name === 'y')
 }
 
-/** spec/cluster/models/kept-names.mu:19 */
+/** spec/cluster/models/kept-names.mu:17 */
 function onMachineFenced(x: StoredNamesWork, { name: name2 }: MachineFenced, node: NodeId): void {
   const { state } = x
   state.fenced = x.wrote(2, state.fenced || name2 === 'y')
@@ -82,9 +82,9 @@ const settings: Settings<StoredNamesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 16, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 17, column: 29, text: 'cluster.cib.nodes[cluster.hosts[3]].name == "y"' },
-  /* 2 */ { kind: 'assign', file, line: 19, column: 36, text: 'fenced := fenced or name == "y"', field: 'fenced' },
+  /* 0 */ { kind: 'when', file, line: 14, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 15, column: 29, text: 'cluster.cib.nodes[cluster.hosts[3]].name == "y"' },
+  /* 2 */ { kind: 'assign', file, line: 17, column: 36, text: 'fenced := fenced or name == "y"', field: 'fenced' },
 ]
 
 const rules: Rules<StoredNamesConfig, StoredNamesState> = {
@@ -98,13 +98,13 @@ const rules: Rules<StoredNamesConfig, StoredNamesState> = {
 
 /**
  * Constraints and fence devices know node 3 as `y`, as in the CIB of release 0.4.2, whereas the nodelist calls it `c`.
- * (spec/cluster/models/kept-names.mu:11)
+ * (spec/cluster/models/kept-names.mu:9)
  */
 export const StoredNames: Machine<StoredNamesConfig, StoredNamesState> = {
   kind: 'monitor',
   name: 'StoredNames',
   module: 'cluster/models/kept-names',
-  hash: 'cd1849033b2c1f3b79392d4a855169c17023d0f3370de8148f3709f32d8f86ef',
+  hash: 'f39cb8c0836dd2667f521921bf44761dffaaf33c75d60897e3cbd1937d5f8b5b',
   config: settings.fields,
   phases: [],
   state: rules.state,

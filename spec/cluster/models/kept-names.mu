@@ -1,10 +1,8 @@
 /// Upgrades from release 0.4.2, whose CIB could give a node another name than the nodelist (rule 4 of `cluster/identity`).
 
 use cluster/properties: SoundPlans
-use cluster/controller: Controller
 use cluster/messages: Planned
-use cluster/replication: Replicator
-use cluster/models/life-cycle: Export, Installation, InstalledNode, ListStoredName, MachineFenced, Overhaul, firstCib
+use cluster/models/life-cycle: InstalledNode, ListStoredName, MachineFenced, firstCib
 use cluster/models/nodelist: View, Multicast, Deliver
 
 /// Constraints and fence devices know node 3 as `y`, as in the CIB of release 0.4.2, whereas the nodelist calls it `c`.

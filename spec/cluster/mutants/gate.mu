@@ -206,7 +206,7 @@ mutant IgnoresDigests of Controller on ReplicasDiverge {
 
 /// A frozen partition recovers a resource whose probe has failed.
 mutant RecoversFailedProbe of Controller on FrozenProbe {
-  change `withoutUnsafeRecoveries(graph, work)` to `graph`
+  change `withoutUnsafeRecoveries(ordered, work)` to `ordered`
   caught by nothingRefused
 }
 

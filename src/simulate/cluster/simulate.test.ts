@@ -16,6 +16,7 @@ import {
   ringKinds,
   satelliteKinds,
   storageKinds,
+  textKinds,
   troubleKinds,
 } from './schedule.ts'
 import type { Setup } from './setup.ts'
@@ -88,6 +89,7 @@ test('seeds draw every size of cluster and every kind of fault', () => {
       ...replicationKinds,
       ...satelliteKinds,
       ...storageKinds,
+      ...textKinds,
       ...troubleKinds,
       ...lifeCycleKinds,
     ]),
