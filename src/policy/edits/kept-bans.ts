@@ -1,13 +1,12 @@
 // The part of `holds.ts` for the constraints of moves and bans, and for the records that agents keep under a resource's name.
 
 import { promoted } from '../../../gen/policy/state.ts'
-import { readBoolean, readRole } from '../../formats/cib/data-types.ts'
+import { readRole } from '../../formats/cib/data-types.ts'
 import { descendants } from '../../formats/cib/text/elements.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
-import { plainValue } from './authorship.ts'
 import { isManual } from './placement.ts'
 import { isDrbdBan, isStatePair } from './running-state.ts'
-import { type Lineage, outermostCovering, type Succession, successionsBetween } from './succession.ts'
+import { isPromotable, type Lineage, outermostCovering, type Succession, successionsBetween } from './succession.ts'
 import { freshId, idOf, isClone, nodesOf, unameOf, withSection } from './tree.ts'
 
 interface Reporting {
@@ -110,10 +109,6 @@ export function exposedCopies(
       }))
     })
   return [...bans, ...all.flatMap(one => renamedReplica(before, one))]
-}
-
-function isPromotable(lineage: Lineage): boolean {
-  return lineage.some(one => one.name === 'master' || readBoolean(plainValue(one, 'promotable') ?? '') === true)
 }
 
 /** The agents for PostgreSQL, MySQL and Galera keep the state of each copy in a node attribute that begins with the primitive's id. */

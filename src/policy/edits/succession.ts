@@ -1,9 +1,10 @@
 // Which primitives of a changed configuration are, or may be, those of the earlier one.
 
 import { meaningOf } from '../../formats/cib/crm/meaning.ts'
+import { readBoolean } from '../../formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { grouped } from '../lookup.ts'
-import { authorOf } from './authorship.ts'
+import { authorOf, plainValue } from './authorship.ts'
 import { idOf } from './tree.ts'
 
 /** A primitive and its ancestors, innermost first. */
@@ -11,7 +12,7 @@ export type Lineage = readonly [Element, ...Element[]]
 
 export interface Succession {
   readonly lineage: Lineage
-  /** The primitives that have left it their agent and parameters; or else the one of the same id, or the deleted ones with its agent. */
+  /** The primitives that have left it their agent and parameters; or else the one of the same id, or the deleted ones that resemble it. */
   readonly predecessors: readonly Lineage[]
   /** It is one of them. Otherwise it may as well be another service. */
   readonly isCertain: boolean
@@ -49,7 +50,10 @@ export function successionsBetween(before: Element, after: Element): Succession[
     const agent = agentOf(after, lineage[0])
     // A fence device with other parameters is another device, and may be needed at once.
     const similar = agent.startsWith('stonith:') ? [] : (byAgent.get(agent) ?? [])
-    return { lineage, predecessors: similar.filter(isUnmatched), isCertain: false }
+    const pairs = new Set(parametersOf(after, lineage[0]))
+    const resembles = (one: Lineage): boolean =>
+      (isPromotable(one) && isPromotable(lineage)) || parametersOf(before, one[0]).some(pair => pairs.has(pair))
+    return { lineage, predecessors: similar.filter(one => isUnmatched(one) && resembles(one)), isCertain: false }
   })
 }
 
@@ -73,6 +77,17 @@ function definitionOf(root: Element, primitive: Element): string {
   return agentOf(root, primitive) + meaningOf({ ...primitive, attributes: {}, children: sets }, new Set())
 }
 
+function parametersOf(root: Element, primitive: Element): string[] {
+  const sets = withTemplate(root, primitive).flatMap(one => childrenOf(one, 'instance_attributes'))
+  return sets.flatMap(set =>
+    childrenOf(set, 'nvpair').map(({ attributes }) => `${attributes.name}=${attributes.value}`),
+  )
+}
+
+export function isPromotable(lineage: Lineage): boolean {
+  return lineage.some(one => one.name === 'master' || readBoolean(plainValue(one, 'promotable') ?? '') === true)
+}
+
 /** A text may or may not have the parameters that an agent has written. */
 function definitionsOf(root: Element, primitive: Element): string[] {
   const children = primitive.children.map(set => ({ ...set, children: set.children.filter(one => !authorOf(one)) }))
@@ -83,11 +98,11 @@ function definitionsOf(root: Element, primitive: Element): string[] {
 export function handedOver(before: Element, after: Element): (readonly [former: string, heir: string])[] {
   const all = successionsBetween(before, after)
   const ids = new Set(all.map(one => idOf(one.lineage[0])))
-  const hasParameters = (one: Element): boolean =>
-    childrenOf(one, 'instance_attributes').some(set => set.children.length > 0)
   return all.flatMap(({ lineage: [heir], predecessors }) =>
     predecessors.flatMap(([one]) =>
-      idOf(one) !== idOf(heir) && ids.has(idOf(one)) && hasParameters(one) ? [[idOf(one), idOf(heir)] as const] : [],
+      idOf(one) !== idOf(heir) && ids.has(idOf(one)) && parametersOf(before, one).length > 0
+        ? [[idOf(one), idOf(heir)] as const]
+        : [],
     ),
   )
 }

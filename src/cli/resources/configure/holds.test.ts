@@ -116,8 +116,9 @@ test.each([
 ])('after "%s", a new primitive that may be the held one is refused', async (command, remedy) => {
   await done(apply(plain))
   await done(`${command} --wait`)
-  await refused(apply(plain.replaceAll('web', 'www').replace('disk=2', 'disk=3')), remedy, 4)
-  await done(apply(plain.replaceAll('web', 'www').replace('Trial params disk=2', 'Other')))
+  await refused(apply(plain.replaceAll('web', 'www').replace('disk=2', 'disk=2 cache=1')), remedy, 4)
+  await done(apply(plain.replaceAll('web', 'www').replace('disk=2', 'disk=3')))
+  expect(active()).toEqual(['files', 'www'])
 })
 
 test.each(['resource disable web', 'resource ban web alpha'])(
