@@ -771,7 +771,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '10953018a4e23cc0bdea943e92e9c468389556eae11b45040246a3a19c8b9ada',
+  hash: '3b1fa6f9eb307287ded4c27087e22711a6f398fe1fd44bf34b98a48babc274a3',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

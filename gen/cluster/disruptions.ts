@@ -847,7 +847,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '003c06b400989bb74a9a935ba8486096f662a720bfc3aaffafaffa6662e2c824',
+  hash: 'aa4f30137bc1f1557ac1da7600a7eafce0453e9c8637ff511547e9b2ceff4414',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '365cc19120d463b44f2af9248725f3a6a73c5d5d0199b5777efc6b4e93b6a3ed',
+  hash: 'fd352bfa1b3c92e963b9b44cce32dedf6faf63426490fed4d37167acc26e9623',
   config: settings.fields,
   phases: [],
   state: rules.state,

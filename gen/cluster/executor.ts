@@ -99,9 +99,32 @@ const { delay, int, valueAt } = partialOps(file)
  */
 export type Noticed = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: Notice }
 
+/**
+ * For the same reason, a satellite's parent learns which restarts are promised, and orders the settling stops.
+ * (spec/cluster/executor.mu:20)
+ */
+export type PromisesChanged = Rec & { readonly kind: 'PromisesChanged'; readonly stops: SortedSet<Job> }
+
+/** spec/cluster/executor.mu:21 */
+export type SettlingOrdered = Rec & { readonly kind: 'SettlingOrdered'; readonly job: Job; readonly notice: Notice }
+
 export const NoticedShape: RecordShape = {
   kind: 'record',
   name: 'Noticed',
+  tag: true,
+  fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: NoticeShape }],
+}
+
+export const PromisesChangedShape: RecordShape = {
+  kind: 'record',
+  name: 'PromisesChanged',
+  tag: true,
+  fields: [{ name: 'stops', shape: { kind: 'set', of: JobShape } }],
+}
+
+export const SettlingOrderedShape: RecordShape = {
+  kind: 'record',
+  name: 'SettlingOrdered',
   tag: true,
   fields: [{ name: 'job', shape: JobShape }, { name: 'notice', shape: NoticeShape }],
 }
@@ -113,18 +136,19 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
 const Run$ = maker<Run>('kind', 'job', 'notice')
 const Released$ = maker<Released>('kind')
+const PromisesChanged$ = maker<PromisesChanged>('kind', 'stops')
 
-/** spec/cluster/executor.mu:20 */
+/** spec/cluster/executor.mu:23 */
 export function instanceOfJob(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/** spec/cluster/executor.mu:24 */
+/** spec/cluster/executor.mu:27 */
 export function jobsOfInstance(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
   return get(jobs, instanceOfJob(job)) ?? List.of<Job>()
 }
 
-/** spec/cluster/executor.mu:25 */
+/** spec/cluster/executor.mu:28 */
 export function withJobs(
   jobs: SortedMap<Instance, List<Job>>,
   job: Job,
@@ -135,17 +159,17 @@ export function withJobs(
     : merge(jobs, mapOf<Instance, List<Job>>([[instanceOfJob(job), now]]))
 }
 
-/** spec/cluster/executor.mu:27 */
+/** spec/cluster/executor.mu:30 */
 export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
   return jobsOfInstance(jobs, job).items.some(j => same(j, job))
 }
 
-/** spec/cluster/executor.mu:28 */
+/** spec/cluster/executor.mu:31 */
 export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, append(jobsOfInstance(jobs, job), job))
 }
 
-/** spec/cluster/executor.mu:29 */
+/** spec/cluster/executor.mu:32 */
 export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, new List<Job>(jobsOfInstance(jobs, job).items.filter(j => !same(j, job))))
 }
@@ -216,10 +240,11 @@ function react(name: string): Reaction<ExecutorWork> {
     .with('Ended', () => (x, { body }) => onEnded(x, body as Ended))
     .with('Drain', () => x => onDrain(x))
     .with('Settles', () => (x, { body }) => onSettles(x, body as Settles))
+    .with('SettlingOrdered', () => (x, { body }) => onSettlingOrdered(x, body as SettlingOrdered))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/executor.mu:49 */
+/** spec/cluster/executor.mu:52 */
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
@@ -234,13 +259,13 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   }
 }
 
-/** No stop may announce the restart that an earlier plan had. (spec/cluster/executor.mu:55) */
+/** No stop may announce the restart that an earlier plan had. (spec/cluster/executor.mu:58) */
 function onFallbackBegun(x: ExecutorWork): void {
   const { state } = x
   state.notices = x.wrote(16, emptyMap<Job, Notice>())
 }
 
-/** spec/cluster/executor.mu:57 */
+/** spec/cluster/executor.mu:60 */
 function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
   const { state } = x
   state.notices = x.wrote(17, put(state.notices, job, notice))
@@ -248,7 +273,7 @@ function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
 
 /**
  * A comparison of parameters calls no agent, so it does not wait for other operations.
- * (spec/cluster/executor.mu:60)
+ * (spec/cluster/executor.mu:63)
  */
 function onExecute(x: ExecutorWork, { job }: Execute): void {
   const { state } = x
@@ -267,7 +292,7 @@ function onExecute(x: ExecutorWork, { job }: Execute): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:72 */
+/** spec/cluster/executor.mu:75 */
 function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompared): void {
   x.emit(Finished$({
     kind: 'Finished',
@@ -276,18 +301,18 @@ function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompar
   }))
 }
 
-/** spec/cluster/executor.mu:75 */
+/** spec/cluster/executor.mu:78 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
   cancelRecurring(x, new List<Job>(jobsOfInstance(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:78 */
+/** spec/cluster/executor.mu:81 */
 function onAgain(x: ExecutorWork, { job }: Again): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:100 */
+/** spec/cluster/executor.mu:103 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
   if (!x.asked(22, has_(state.running, job))) return x.refuse(22) // the operation is not running
@@ -310,21 +335,29 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:121 */
+/** spec/cluster/executor.mu:124 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(26, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:136 */
+/** spec/cluster/executor.mu:139 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
   if (!x.asked(27, announcesRestart(x, job))) return x.refuse(27) // the stop announced no local restart
-  state.promised = x.wrote(28, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
+  promise(x, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** Cancels recurring operations. (spec/cluster/executor.mu:81) */
+/** spec/cluster/executor.mu:147 */
+function onSettlingOrdered(x: ExecutorWork, { job, notice }: SettlingOrdered): void {
+  const { state } = x
+  // the resource has been started or settled meanwhile
+  if (!x.asked(28, has(state.promised, job))) return x.refuse(28)
+  settle(x, job, notice)
+}
+
+/** Cancels recurring operations. (spec/cluster/executor.mu:84) */
 function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
   for (const job of jobs.items) {
@@ -334,7 +367,7 @@ function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   }
 }
 
-/** spec/cluster/executor.mu:89 */
+/** spec/cluster/executor.mu:92 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
   if (x.asked(2, jobsOfInstance(state.running, job).items.some(j => !yieldsTo(j, job)))) {
@@ -347,7 +380,7 @@ function run(x: ExecutorWork, job: Job): void {
 
 /**
  * Passes a result to the controller, and schedules the next run of a recurring operation.
- * (spec/cluster/executor.mu:113)
+ * (spec/cluster/executor.mu:116)
  */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -358,12 +391,12 @@ function report(x: ExecutorWork, job: Job, ending: Ending): void {
     job.interval === 0 || has_(state.recurring, job) || ending.status === statusDone && failed(job, ending),
   )) return
   if (x.asked(7, has_(state.recurring, job))) {
-    x.arm(again(job), delay(int(job.interval * 1, '117:51'), '117:30'))
+    x.arm(again(job), delay(int(job.interval * 1, '120:51'), '120:30'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:125 */
+/** spec/cluster/executor.mu:128 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -372,44 +405,53 @@ function release(x: ExecutorWork): void {
   x.emit(Released$({ kind: 'Released' }))
 }
 
+/** spec/cluster/executor.mu:143 */
+function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
+  const { state } = x
+  if (x.asked(10, !same(stops, state.promised))) {
+    x.emit(PromisesChanged$({ kind: 'PromisesChanged', stops }))
+  }
+  state.promised = x.wrote(11, stops)
+}
+
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:142)
+ * (spec/cluster/executor.mu:153)
  */
 function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
   if (x.asked(
-    10,
+    12,
     job.task === taskStart && !failed(job, ending) || job.task === taskStop && !announcesRestart(x, job),
   )) {
-    state.promised = x.wrote(11, only(state.promised, j => !sameResource(j, job)))
+    promise(x, only(state.promised, j => !sameResource(j, job)))
   }
-  state.notices = x.wrote(12, dropKeys(state.notices, setOf<Job>([job])))
+  state.notices = x.wrote(13, dropKeys(state.notices, setOf<Job>([job])))
 }
 
 /**
  * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:150)
+ * (spec/cluster/executor.mu:161)
  */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
   const job = alter(stop, { task: taskSettle })
-  state.promised = x.wrote(13, without(state.promised, setOf<Job>([stop])))
+  promise(x, without(state.promised, setOf<Job>([stop])))
   state.notices = x.wrote(14, put(state.notices, job, notice))
   run(x, job)
 }
 
 /**
  * Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
- * (spec/cluster/executor.mu:98)
+ * (spec/cluster/executor.mu:101)
  */
 function yieldsTo(current: Job, next: Job): boolean {
   return current.interval > 0 && among<string>(next.task, taskStop, taskDemote)
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:134) */
+/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:137) */
 function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '134:66').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '137:66').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -419,35 +461,35 @@ const settings: Settings<ExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 84, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
-  /* 1 */ { kind: 'assign', file, line: 85, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
-  /* 2 */ { kind: 'if', file, line: 90, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
-  /* 3 */ { kind: 'assign', file, line: 91, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
-  /* 4 */ { kind: 'assign', file, line: 93, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 114, column: 10, text: 'job.task != taskSettle', reason: 'the result of a settling stop is not recorded' },
-  /* 6 */ { kind: 'when', file, line: 115, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == statusDone and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
-  /* 7 */ { kind: 'if', file, line: 117, column: 8, text: 'has(recurring, job)' },
-  /* 8 */ { kind: 'when', file, line: 126, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 127, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 143, column: 8, text: 'job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job)' },
-  /* 11 */ { kind: 'assign', file, line: 144, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 146, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 152, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 153, column: 5, text: 'notices[job] := notice', field: 'notices' },
-  /* 15 */ { kind: 'assign', file, line: 50, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
-  /* 16 */ { kind: 'assign', file, line: 55, column: 22, text: 'notices := {}', field: 'notices' },
-  /* 17 */ { kind: 'assign', file, line: 57, column: 34, text: 'notices[job] := notice', field: 'notices' },
-  /* 18 */ { kind: 'if', file, line: 61, column: 8, text: 'job.task == taskCompare' },
-  /* 19 */ { kind: 'if', file, line: 65, column: 8, text: 'job.interval > 0' },
-  /* 20 */ { kind: 'assign', file, line: 66, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
-  /* 21 */ { kind: 'if', file, line: 67, column: 15, text: 'cancelsMonitors(job)' },
-  /* 22 */ { kind: 'when', file, line: 101, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
-  /* 23 */ { kind: 'assign', file, line: 102, column: 5, text: 'running := minus(running, job)', field: 'running' },
-  /* 24 */ { kind: 'where', file, line: 105, column: 60, text: 'jobsOfInstance(running, job) == []' },
-  /* 25 */ { kind: 'assign', file, line: 106, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 26 */ { kind: 'assign', file, line: 122, column: 5, text: 'draining := true', field: 'draining' },
-  /* 27 */ { kind: 'when', file, line: 137, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
-  /* 28 */ { kind: 'assign', file, line: 138, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 0 */ { kind: 'assign', file, line: 87, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 88, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 93, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 94, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 96, column: 7, text: 'running := plus(running, job)', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 117, column: 10, text: 'job.task != taskSettle', reason: 'the result of a settling stop is not recorded' },
+  /* 6 */ { kind: 'when', file, line: 118, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == statusDone and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
+  /* 7 */ { kind: 'if', file, line: 120, column: 8, text: 'has(recurring, job)' },
+  /* 8 */ { kind: 'when', file, line: 129, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 130, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 144, column: 8, text: 'stops != promised' },
+  /* 11 */ { kind: 'assign', file, line: 145, column: 5, text: 'promised := stops', field: 'promised' },
+  /* 12 */ { kind: 'if', file, line: 154, column: 8, text: 'job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job)' },
+  /* 13 */ { kind: 'assign', file, line: 157, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 14 */ { kind: 'assign', file, line: 164, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 15 */ { kind: 'assign', file, line: 53, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
+  /* 16 */ { kind: 'assign', file, line: 58, column: 22, text: 'notices := {}', field: 'notices' },
+  /* 17 */ { kind: 'assign', file, line: 60, column: 34, text: 'notices[job] := notice', field: 'notices' },
+  /* 18 */ { kind: 'if', file, line: 64, column: 8, text: 'job.task == taskCompare' },
+  /* 19 */ { kind: 'if', file, line: 68, column: 8, text: 'job.interval > 0' },
+  /* 20 */ { kind: 'assign', file, line: 69, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
+  /* 21 */ { kind: 'if', file, line: 70, column: 15, text: 'cancelsMonitors(job)' },
+  /* 22 */ { kind: 'when', file, line: 104, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
+  /* 23 */ { kind: 'assign', file, line: 105, column: 5, text: 'running := minus(running, job)', field: 'running' },
+  /* 24 */ { kind: 'where', file, line: 108, column: 60, text: 'jobsOfInstance(running, job) == []' },
+  /* 25 */ { kind: 'assign', file, line: 109, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 26 */ { kind: 'assign', file, line: 125, column: 5, text: 'draining := true', field: 'draining' },
+  /* 27 */ { kind: 'when', file, line: 140, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
+  /* 28 */ { kind: 'when', file, line: 148, column: 10, text: 'job in promised', reason: 'the resource has been started or settled meanwhile' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -468,16 +510,25 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
   draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
 }
 
-/** spec/cluster/executor.mu:31 */
+/** spec/cluster/executor.mu:34 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
-  hears: Planned | FallbackBegun | Noticed | Execute | ParametersCompared | CancelRecurring | Ended | Drain | Settles,
-  emits: Run | Finished | Released | CompareParameters,
+  hears: Planned
+    | FallbackBegun
+    | Noticed
+    | Execute
+    | ParametersCompared
+    | CancelRecurring
+    | Ended
+    | Drain
+    | Settles
+    | SettlingOrdered,
+  emits: Run | Finished | Released | PromisesChanged | CompareParameters,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '34ae24cb08e08b5e6ade3c88e44d1abff572c0018d859324d8750fbd8460b22b',
+  hash: 'c52a3f4d59c74fed003b5f2971eae30319bc0f7c69c9c24ab42ce8625728d888',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -493,9 +544,10 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
     EndedShape,
     DrainShape,
     SettlesShape,
+    SettlingOrderedShape,
   ],
   sends: [],
-  emits: [RunShape, FinishedShape, ReleasedShape, CompareParametersShape],
+  emits: [RunShape, FinishedShape, ReleasedShape, PromisesChangedShape, CompareParametersShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

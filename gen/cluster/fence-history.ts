@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'b6d0d7d062c9a691db4bec874b3c43a12d0315a318e5822d42d13ec8819fc0d4',
+  hash: 'a3009f190f87de84bbc83a608decb3b1b7cd48198c11e6acaa60463dc0657439',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '94f1b1045cb021e18d7fd716e42f58c5ddda427e5930c4aa53dcd495a15bd971',
+  hash: 'cae84515a8087832e184f5b63ef9c28e65d9f9ce40c5205c544927d0375f9849',
   config: settings.fields,
   phases: [],
   state: rules.state,

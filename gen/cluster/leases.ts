@@ -2,7 +2,7 @@
 
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
-import type { Machine, Named, Site } from '../../src/core/machine.ts'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
   dropKeys,
@@ -17,6 +17,8 @@ import {
   put,
   size,
   subset,
+  union,
+  without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
@@ -47,8 +49,11 @@ import {
   MessageQueuedShape,
   type Obey,
   ObeyShape,
+  type Order,
   type Place,
   PlaceShape,
+  type ProtocolAgreed,
+  ProtocolAgreedShape,
   type StateSetAside,
   StateSetAsideShape,
   type Synchronized,
@@ -57,6 +62,21 @@ import {
   TicketsAreShape,
   precedes,
 } from '../cluster/messages.ts'
+import {
+  type AnswerCall,
+  AnswerCallShape,
+  type CallMember,
+  CallMemberShape,
+  type MemberAnswered,
+  MemberAnsweredShape,
+  type MemberCalled,
+  MemberCalledShape,
+  type MemberIntroduced,
+  MemberIntroducedShape,
+  type UnmanageTicket,
+  UnmanageTicketShape,
+} from '../cluster/ticket-members.ts'
+import { ticketMembersProtocol } from '../cluster/versions.ts'
 import { type LookAhead, LookAheadShape, type TakeDeliveries, TakeDeliveriesShape } from '../totem/delivery-queue.ts'
 import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 
@@ -101,12 +121,21 @@ export const WatchGrantsShape: RecordShape = { kind: 'record', name: 'WatchGrant
 export const GrantInDoubtShape: RecordShape = { kind: 'record', name: 'GrantInDoubt', tag: true, fields: [] }
 
 const expires$ = maker<Expires>('kind', 'ticket')
+const memberSilence$ = maker<MemberSilence>('kind', 'ticket')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index')
+const TicketUnmanaged$ = maker<CibWord>('kind', 'ticket')
+const Announce$ = maker<Announce>('kind', 'word')
+const MemberCall$ = maker<CibWord>('kind', 'ring', 'id', 'host', 'request')
+const MemberReply$ = maker<CibWord>('kind', 'ring', 'id', 'caller', 'answer')
 const GrantInDoubt$ = maker<GrantInDoubt>('kind')
 const LookAhead$ = maker<LookAhead>('kind')
 const Holds$ = maker<CibWord>('kind', 'ring', 'grants', 'revoked')
-const Announce$ = maker<Announce>('kind', 'word')
+const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
+const Obey$ = maker<Obey>('kind', 'order', 'from')
+const TicketMembers$ = maker<CibWord>('kind', 'ring', 'hosted', 'managed')
+const MemberCalled$ = maker<MemberCalled>('kind', 'id', 'caller', 'request')
+const MemberAnswered$ = maker<MemberAnswered>('kind', 'id', 'answer')
 const TicketsAre$ = maker<TicketsAre>('kind', 'tickets')
 const Grant$ = maker<Grant>('place', 'standby', 'leased')
 const LeaseExpired$ = maker<LeaseExpired>('kind', 'ticket')
@@ -117,6 +146,8 @@ export interface LeasesConfig {}
 export interface LeasesState {
   /** For each ticket, the sequence number of its last stored revocation. */
   readonly revoked: SortedMap<string, Place>
+  /** The tickets that a member of this site has managed. */
+  readonly managedTickets: SortedSet<string>
   /**
    * The grants that this node reports on a new ring: the leases that it times itself, and the grants without expiry.
    */
@@ -129,6 +160,12 @@ export interface LeasesState {
   readonly position: Place
   /** How long the messages that are being delivered have waited in this node's queue. */
   readonly lag: number
+  /** The tickets of the members on this machine. */
+  readonly hostedTickets: SortedSet<string>
+  /** The same for each node of the ring that has reported any. */
+  readonly memberHosts: SortedMap<NodeId, SortedSet<string>>
+  /** Whether the ring has a node that would not understand the messages of this part. */
+  readonly mutesMembers: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -139,15 +176,22 @@ type LeasesWork = Work<LeasesConfig, LeasesState>
 type Expires = Rec & { readonly kind: 'expires'; readonly ticket: string }
 const expires = (ticket: string): Expires => expires$({ kind: 'expires', ticket })
 
+type MemberSilence = Rec & { readonly kind: 'memberSilence'; readonly ticket: string }
+const memberSilence = (ticket: string): MemberSilence => memberSilence$({ kind: 'memberSilence', ticket })
+
 /** The state before `start`. */
 function fresh({ self }: LeasesGiven): LeasesState {
   return {
     revoked: emptyMap<string, Place>(),
+    managedTickets: emptySet<string>(),
     held: emptyMap<string, Grant>(),
     grants: emptyMap<string, Grant>(),
     revocations: emptyMap<string, Place>(),
     position: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }),
     lag: 0,
+    hostedTickets: emptySet<string>(),
+    memberHosts: emptyMap<NodeId, SortedSet<string>>(),
+    mutesMembers: false,
     armed: emptySet(),
   }
 }
@@ -156,11 +200,15 @@ function fresh({ self }: LeasesGiven): LeasesState {
 function copy(state: LeasesState): Open<LeasesState> {
   return {
     revoked: state.revoked,
+    managedTickets: state.managedTickets,
     held: state.held,
     grants: state.grants,
     revocations: state.revocations,
     position: state.position,
     lag: state.lag,
+    hostedTickets: state.hostedTickets,
+    memberHosts: state.memberHosts,
+    mutesMembers: state.mutesMembers,
     armed: state.armed,
   }
 }
@@ -169,22 +217,23 @@ function copy(state: LeasesState): Open<LeasesState> {
 function react(name: string): Reaction<LeasesWork> {
   return match<string, Reaction<LeasesWork>>(name)
     .with('start', () => () => {})
+    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
+    .with('MemberIntroduced', () => (x, { body }) => onMemberIntroduced(x, body as MemberIntroduced))
+    .with('memberSilence', () => (x, { body }) => onMemberSilence(x, body as MemberSilence))
+    .with('UnmanageTicket', () => (x, { body }) => onUnmanageTicket(x, body as UnmanageTicket))
+    .with('CallMember', () => (x, { body }) => onCallMember(x, body as CallMember))
+    .with('AnswerCall', () => (x, { body }) => onAnswerCall(x, body as AnswerCall))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('TakeDeliveries', () => (x, { body }) => onTakeDeliveries(x, body as TakeDeliveries))
     .with('WatchGrants', () => x => onWatchGrants(x))
     .with('MessageQueued', () => (x, { body }) => onMessageQueued(x, body as MessageQueued))
     .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
     .with('Synchronized', () => x => onSynchronized(x))
-    .with('Announced', () => onlyFor(
-      'word',
-      ['Holds', 'Expired'],
-      'the message is for another machine, or from an earlier ring',
-      (x, { body }) => onAnnounced(x, body as Announced),
-    ))
+    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
     .with('Obey', () => onlyFor(
       'order',
-      ['LeaseTicket', 'SetTicket'],
+      ['LeaseTicket', 'SetTicket', 'SetTicketStandby'],
       'the request does not concern a ticket',
       (x, { body }) => onObey(x, body as Obey),
     ))
@@ -192,65 +241,122 @@ function react(name: string): Reaction<LeasesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/leases.mu:43 */
-function onRegular(x: LeasesWork, { ring }: Regular): void {
+/** spec/cluster/ticket-members.mu:39 */
+function onProtocolAgreed(x: LeasesWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.position = x.wrote(10, Place$({ ring, index: 0 }))
+  state.mutesMembers = x.wrote(19, protocol < ticketMembersProtocol)
+  reportMembers(x)
+}
+
+/** spec/cluster/ticket-members.mu:49 */
+function onMemberIntroduced(x: LeasesWork, { tickets }: MemberIntroduced): void {
+  const { state } = x
+  for (const ticket of tickets.items) {
+    x.arm(memberSilence(ticket), 7000)
+  }
+  if (!x.asked(20, !subset(tickets, state.hostedTickets))) return x.refuse(20) // they are known
+  state.hostedTickets = x.wrote(21, union(state.hostedTickets, tickets))
+  state.managedTickets = x.wrote(22, union(state.managedTickets, tickets))
+  reportMembers(x)
+}
+
+/** spec/cluster/ticket-members.mu:56 */
+function onMemberSilence(x: LeasesWork, { ticket }: MemberSilence): void {
+  const { state } = x
+  state.hostedTickets = x.wrote(23, without(state.hostedTickets, setOf<string>([ticket])))
+  reportMembers(x)
+}
+
+/** spec/cluster/ticket-members.mu:61 */
+function onUnmanageTicket(x: LeasesWork, { ticket }: UnmanageTicket): void {
+  const { state } = x
+  if (x.asked(24, !state.mutesMembers)) {
+    x.emit(Announce$({ kind: 'Announce', word: TicketUnmanaged$({ kind: 'TicketUnmanaged', ticket }) }))
+  }
+}
+
+/** spec/cluster/ticket-members.mu:64 */
+function onCallMember(x: LeasesWork, { id, host, request }: CallMember): void {
+  const { state } = x
+  if (x.asked(25, !state.mutesMembers)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: MemberCall$({ kind: 'MemberCall', ring: state.position.ring, id, host, request }),
+    }))
+  }
+}
+
+/** spec/cluster/ticket-members.mu:67 */
+function onAnswerCall(x: LeasesWork, { id, caller, answer }: AnswerCall): void {
+  const { state } = x
+  if (x.asked(26, !state.mutesMembers)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: MemberReply$({ kind: 'MemberReply', ring: state.position.ring, id, caller, answer }),
+    }))
+  }
 }
 
 /** spec/cluster/leases.mu:45 */
+function onRegular(x: LeasesWork, { ring }: Regular): void {
+  const { state } = x
+  state.position = x.wrote(27, Place$({ ring, index: 0 }))
+  state.memberHosts = x.wrote(28, emptyMap<NodeId, SortedSet<string>>())
+}
+
+/** spec/cluster/leases.mu:50 */
 function onTakeDeliveries(x: LeasesWork, { waited }: TakeDeliveries): void {
   const { state } = x
-  state.lag = x.wrote(11, waited)
+  state.lag = x.wrote(29, waited)
 }
 
 /**
  * A lease that this node times ends with `LeaseExpired`. A grant without a lease ends only with a message.
- * (spec/cluster/leases.mu:48)
+ * (spec/cluster/leases.mu:53)
  */
 function onWatchGrants(x: LeasesWork): void {
   const { state } = x
-  if (x.asked(12, !subset(keysOf(state.grants), keysOf(state.held)))) {
+  if (x.asked(30, !subset(keysOf(state.grants), keysOf(state.held)))) {
     x.emit(GrantInDoubt$({ kind: 'GrantInDoubt' }))
-  } else if (x.asked(13, state.grants.values.some(g => !g.leased))) {
+  } else if (x.asked(31, state.grants.values.some(g => !g.leased))) {
     x.emit(LookAhead$({ kind: 'LookAhead' }))
   }
 }
 
-/** spec/cluster/leases.mu:55 */
+/** spec/cluster/leases.mu:60 */
 function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
   const { state } = x
-  if (!x.asked(14, msg.kind === 'Asked')) return x.refuse(14) // it is no revocation
+  if (!x.asked(32, msg.kind === 'Asked')) return x.refuse(32) // it is no revocation
   if (msg.kind === 'Asked') {
     const { order } = msg
-    if (!x.asked(15, order.kind === 'SetTicket')) return x.refuse(15) // it is no revocation
+    if (!x.asked(33, order.kind === 'SetTicket')) return x.refuse(33) // it is no revocation
     if (order.kind === 'SetTicket') {
       const { ticket, granted } = order
-      if (x.asked(16, !granted && has(keysOf(state.grants), ticket))) {
+      if (x.asked(34, !granted && has(keysOf(state.grants), ticket))) {
         x.emit(GrantInDoubt$({ kind: 'GrantInDoubt' }))
       }
     } else {}
   } else {}
 }
 
-/** spec/cluster/leases.mu:60 */
+/** spec/cluster/leases.mu:65 */
 function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(17, !established)) {
-    state.revoked = x.wrote(18, emptyMap<string, Place>())
-  }
+  if (!x.asked(35, !established)) return x.refuse(35) // the state belongs to this cluster
+  state.revoked = x.wrote(36, emptyMap<string, Place>())
+  state.managedTickets = x.wrote(37, state.hostedTickets)
 }
 
 /**
  * `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
- * (spec/cluster/leases.mu:65)
+ * (spec/cluster/leases.mu:72)
  */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
-  state.grants = x.wrote(19, emptyMap<string, Grant>())
-  state.revocations = x.wrote(20, emptyMap<string, Place>())
+  state.grants = x.wrote(38, emptyMap<string, Grant>())
+  state.revocations = x.wrote(39, emptyMap<string, Place>())
   publish(x)
-  if (x.asked(21, size(state.held) !== 0 || size(state.revoked) !== 0)) {
+  if (x.asked(40, size(state.held) !== 0 || size(state.revoked) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: Holds$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
@@ -258,72 +364,153 @@ function onSynchronized(x: LeasesWork): void {
   }
 }
 
-/** spec/cluster/leases.mu:74 */
-function onAnnounced(x: LeasesWork, { word: msg }: Announced): void {
+/** spec/cluster/leases.mu:81 */
+function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Holds') {
       const { ring, grants: theirs, revoked: theirRevocations } = msg
-      if (x.asked(22, same(ring, state.position.ring))) {
+      if (x.asked(41, same(ring, state.position.ring))) {
         mergeOfLeases(x, theirs, theirRevocations)
         break matched
       }
     }
     if (msg.kind === 'Expired') {
       const { ring: ring2, ticket, place } = msg
-      if (x.asked(23, same(ring2, state.position.ring))) {
+      if (x.asked(42, same(ring2, state.position.ring))) {
         mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, place]]))
         break matched
       }
     }
     {
-      x.ignore('the message is for another machine, or from an earlier ring')
+      receiveOfMembers(x, msg, from2)
       break matched
     }
   }
 }
 
-/** spec/cluster/leases.mu:100 */
+/** spec/cluster/leases.mu:107 */
 function onAsk(x: LeasesWork, { order }: Ask): void {
-  if (!x.asked(24, order.kind === 'LeaseTicket')) return x.refuse(24) // the request is not for a lease
+  if (!x.asked(43, order.kind === 'LeaseTicket')) return x.refuse(43) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '102:5'))
+    x.arm(expires(ticket), delay(validFor, '109:5'))
   } else {}
 }
 
-/** spec/cluster/leases.mu:105 */
+/** spec/cluster/leases.mu:112 */
 function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   const { self, state } = x
-  if (order.kind === 'LeaseTicket') {
-    const { ticket, validFor, standby } = order
-    grant(x, ticket, standby, true)
-    if (x.asked(25, from2 !== self)) {
-      x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '109:59')), '109:27'))
+  matched: {
+    if (order.kind === 'LeaseTicket') {
+      const { ticket, validFor, standby } = order
+      grant(x, ticket, standby, true)
+      if (x.asked(44, from2 !== self)) {
+        x.arm(expires(ticket), delay(Math.max(0, int(validFor - state.lag, '116:59')), '116:27'))
+      }
+      if (x.asked(45, !has(state.armed, expires(ticket)))) {
+        expire(x, ticket)
+      }
+      break matched
     }
-    if (x.asked(26, !has(state.armed, expires(ticket)))) {
-      expire(x, ticket)
+    if (order.kind === 'SetTicket') {
+      const { ticket: ticket2, granted, standby: standby2 } = order
+      if (x.asked(46, granted)) {
+        grant(x, ticket2, standby2, false)
+      } else {
+        revoke(x, ticket2)
+      }
+      break matched
     }
-  } else if (order.kind === 'SetTicket') {
-    const { ticket: ticket2, granted, standby: standby2 } = order
-    if (x.asked(27, granted)) {
-      grant(x, ticket2, standby2, false)
-    } else {
-      revoke(x, ticket2)
+    if (order.kind === 'SetTicketStandby') {
+      const { ticket: ticket3, on } = order
+      if (x.asked(47, has(state.grants, ticket3) && !valueAt(state.grants, ticket3, '124:67').leased)) {
+        x.emit(Obey$({
+          kind: 'Obey',
+          order: SetTicket$({ kind: 'SetTicket', ticket: ticket3, granted: true, standby: on }),
+          from: from2,
+        }))
+        break matched
+      }
     }
-  } else {
-    x.ignore('the request does not concern a ticket')
+    {
+      x.ignore('the request does not concern a ticket')
+      break matched
+    }
   }
 }
 
-/** spec/cluster/leases.mu:135 */
+/** spec/cluster/leases.mu:146 */
 function onExpires(x: LeasesWork, { ticket }: Expires): void {
   expire(x, ticket)
 }
 
+/** spec/cluster/ticket-members.mu:44 */
+function reportMembers(x: LeasesWork): void {
+  const { state } = x
+  // there is nothing to report, or a node would not understand it
+  if (!x.asked(0, !state.mutesMembers && size(state.managedTickets) !== 0)) return
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: TicketMembers$({
+      kind: 'TicketMembers',
+      ring: state.position.ring,
+      hosted: state.hostedTickets,
+      managed: state.managedTickets,
+    }),
+  }))
+}
+
+/** spec/cluster/ticket-members.mu:71 */
+function receiveOfMembers(x: LeasesWork, msg: CibWord, from2: NodeId): void {
+  const { self, state } = x
+  matched: {
+    if (msg.kind === 'TicketMembers') {
+      const { ring, hosted, managed } = msg
+      if (x.asked(1, same(ring, state.position.ring))) {
+        state.memberHosts = x.wrote(
+          2,
+          size(hosted) === 0
+            ? dropKeys(state.memberHosts, setOf<NodeId>([from2]))
+            : merge(state.memberHosts, mapOf<NodeId, SortedSet<string>>([[from2, hosted]])),
+        )
+        if (x.asked(3, !subset(managed, state.managedTickets))) {
+          state.managedTickets = x.wrote(4, union(state.managedTickets, managed))
+        }
+        break matched
+      }
+    }
+    if (msg.kind === 'TicketUnmanaged') {
+      const { ticket } = msg
+      if (x.asked(5, !isHosted(x, ticket))) {
+        state.managedTickets = x.wrote(6, without(state.managedTickets, setOf<string>([ticket])))
+        break matched
+      }
+    }
+    if (msg.kind === 'MemberCall') {
+      const { ring: ring2, id, host, request } = msg
+      if (x.asked(7, same(ring2, state.position.ring) && host === self)) {
+        x.emit(MemberCalled$({ kind: 'MemberCalled', id, caller: from2, request }))
+        break matched
+      }
+    }
+    if (msg.kind === 'MemberReply') {
+      const { ring: ring3, id: id2, caller, answer } = msg
+      if (x.asked(8, same(ring3, state.position.ring) && caller === self)) {
+        x.emit(MemberAnswered$({ kind: 'MemberAnswered', id: id2, answer }))
+        break matched
+      }
+    }
+    {
+      // the message is for another machine or node, or from an earlier ring
+      break matched
+    }
+  }
+}
+
 /**
  * Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
- * (spec/cluster/leases.mu:83)
+ * (spec/cluster/leases.mu:90)
  */
 function mergeOfLeases(
   x: LeasesWork,
@@ -332,75 +519,75 @@ function mergeOfLeases(
 ): void {
   const { state } = x
   state.revocations = x.wrote(
-    0,
+    9,
     merge(
       state.revocations,
       keepPairs(
         theirRevocations,
-        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '86:92'), p),
+        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '93:92'), p),
       ),
     ),
   )
   state.grants = x.wrote(
-    1,
+    10,
     valid(
       x,
       merge(
         state.grants,
         keepPairs(
           theirs,
-          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '88:82').place, g.place),
+          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '95:82').place, g.place),
         ),
       ),
     ),
   )
   state.held = x.wrote(
-    2,
+    11,
     valid(
       x,
       keepPairs(
         state.held,
-        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '91:96').place),
+        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '98:96').place),
       ),
     ),
   )
-  state.held = x.wrote(3, valid(x, merge(keepPairs(state.grants, (t4, g3) => !g3.leased), state.held)))
+  state.held = x.wrote(12, valid(x, merge(keepPairs(state.grants, (t4, g3) => !g3.leased), state.held)))
   publish(x)
 }
 
-/** spec/cluster/leases.mu:98 */
+/** spec/cluster/leases.mu:105 */
 function publish(x: LeasesWork): void {
   const { state } = x
   x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
-/** spec/cluster/leases.mu:121 */
+/** spec/cluster/leases.mu:132 */
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '122:23') }))
-  state.held = x.wrote(5, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
+  state.position = x.wrote(13, alter(state.position, { index: int(state.position.index + 1, '133:23') }))
+  state.held = x.wrote(14, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
 }
 
-/** spec/cluster/leases.mu:127 */
+/** spec/cluster/leases.mu:138 */
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
-    6,
+    15,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '129:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '140:65').ring, state.position.ring),
   )) {
-    state.revoked = x.wrote(7, put(state.revoked, ticket, state.position))
+    state.revoked = x.wrote(16, put(state.revoked, ticket, state.position))
   }
   mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
 }
 
-/** spec/cluster/leases.mu:136 */
+/** spec/cluster/leases.mu:147 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
-  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '137:35').leased)) return
+  if (!x.asked(17, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '148:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -408,17 +595,22 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '139:76').place,
+      place: valueAt(state.held, ticket, '150:76').place,
     }),
   }))
-  state.held = x.wrote(9, dropKeys(state.held, setOf<string>([ticket])))
+  state.held = x.wrote(18, dropKeys(state.held, setOf<string>([ticket])))
 }
 
-/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:96) */
+/** spec/cluster/ticket-members.mu:37 */
+function isHosted({ state }: LeasesReading, ticket: string): boolean {
+  return has(state.hostedTickets, ticket) || state.memberHosts.values.some(tickets => has(tickets, ticket))
+}
+
+/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:103) */
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
-    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '97:74'), g.place),
+    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '104:74'), g.place),
   )
 }
 
@@ -429,44 +621,72 @@ const settings: Settings<LeasesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 84, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
-  /* 1 */ { kind: 'assign', file, line: 87, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 91, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
-  /* 3 */ { kind: 'assign', file, line: 92, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 4 */ { kind: 'assign', file, line: 122, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 5 */ { kind: 'assign', file, line: 123, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 6 */ { kind: 'if', file, line: 129, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 7 */ { kind: 'assign', file, line: 130, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 8 */ { kind: 'when', file, line: 137, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
-  /* 9 */ { kind: 'assign', file, line: 140, column: 5, text: 'held := held - { ticket }', field: 'held' },
-  /* 10 */ { kind: 'assign', file, line: 43, column: 22, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
-  /* 11 */ { kind: 'assign', file, line: 45, column: 31, text: 'lag := waited', field: 'lag' },
-  /* 12 */ { kind: 'if', file, line: 49, column: 8, text: 'not keys(grants) subset keys(held)' },
-  /* 13 */ { kind: 'if', file, line: 51, column: 15, text: 'exists _, g in grants: not g.leased' },
-  /* 14 */ { kind: 'when', file, line: 56, column: 10, text: 'msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
-  /* 15 */ { kind: 'when', file, line: 56, column: 51, text: 'order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
-  /* 16 */ { kind: 'if', file, line: 57, column: 8, text: 'not granted and ticket in keys(grants)' },
-  /* 17 */ { kind: 'if', file, line: 61, column: 8, text: 'not established' },
-  /* 18 */ { kind: 'assign', file, line: 61, column: 26, text: 'revoked := {}', field: 'revoked' },
-  /* 19 */ { kind: 'assign', file, line: 66, column: 5, text: 'grants := {}', field: 'grants' },
-  /* 20 */ { kind: 'assign', file, line: 67, column: 5, text: 'revocations := {}', field: 'revocations' },
-  /* 21 */ { kind: 'if', file, line: 69, column: 8, text: 'held != {} or revoked != {}' },
-  /* 22 */ { kind: 'where', file, line: 76, column: 58, text: 'ring == position.ring' },
-  /* 23 */ { kind: 'where', file, line: 77, column: 42, text: 'ring == position.ring' },
-  /* 24 */ { kind: 'when', file, line: 101, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
-  /* 25 */ { kind: 'if', file, line: 109, column: 12, text: 'from != self' },
-  /* 26 */ { kind: 'if', file, line: 110, column: 12, text: 'not armed(expires(ticket))' },
-  /* 27 */ { kind: 'if', file, line: 112, column: 49, text: 'granted' },
+  /* 0 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 45, column: 10, text: 'not mutesMembers and managedTickets != {}', reason: 'there is nothing to report, or a node would not understand it' },
+  /* 1 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 73, column: 50, text: 'ring == position.ring' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 74, column: 9, text: 'memberHosts := if hosted == {} then memberHosts - { from } else memberHosts + { from: hosted }', field: 'memberHosts' },
+  /* 3 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 75, column: 12, text: 'not managed subset managedTickets' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 75, column: 48, text: 'managedTickets := managedTickets + managed', field: 'managedTickets' },
+  /* 5 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 77, column: 37, text: 'not isHosted(ticket)' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 77, column: 61, text: 'managedTickets := managedTickets - { ticket }', field: 'managedTickets' },
+  /* 7 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 78, column: 49, text: 'ring == position.ring and host == self' },
+  /* 8 */ { kind: 'where', file: 'spec/cluster/ticket-members.mu', line: 83, column: 51, text: 'ring == position.ring and caller == self' },
+  /* 9 */ { kind: 'assign', file, line: 91, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
+  /* 10 */ { kind: 'assign', file, line: 94, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
+  /* 11 */ { kind: 'assign', file, line: 98, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
+  /* 12 */ { kind: 'assign', file, line: 99, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 13 */ { kind: 'assign', file, line: 133, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 14 */ { kind: 'assign', file, line: 134, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 15 */ { kind: 'if', file, line: 140, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 16 */ { kind: 'assign', file, line: 141, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 17 */ { kind: 'when', file, line: 148, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
+  /* 18 */ { kind: 'assign', file, line: 151, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 40, column: 5, text: 'mutesMembers := protocol < ticketMembersProtocol', field: 'mutesMembers' },
+  /* 20 */ { kind: 'when', file: 'spec/cluster/ticket-members.mu', line: 51, column: 10, text: 'not tickets subset hostedTickets', reason: 'they are known' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 52, column: 5, text: 'hostedTickets := hostedTickets + tickets', field: 'hostedTickets' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 53, column: 5, text: 'managedTickets := managedTickets + tickets', field: 'managedTickets' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/ticket-members.mu', line: 57, column: 5, text: 'hostedTickets := hostedTickets - { ticket }', field: 'hostedTickets' },
+  /* 24 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 62, column: 8, text: 'not mutesMembers' },
+  /* 25 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 65, column: 8, text: 'not mutesMembers' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/ticket-members.mu', line: 68, column: 8, text: 'not mutesMembers' },
+  /* 27 */ { kind: 'assign', file, line: 46, column: 5, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
+  /* 28 */ { kind: 'assign', file, line: 47, column: 5, text: 'memberHosts := {}', field: 'memberHosts' },
+  /* 29 */ { kind: 'assign', file, line: 50, column: 31, text: 'lag := waited', field: 'lag' },
+  /* 30 */ { kind: 'if', file, line: 54, column: 8, text: 'not keys(grants) subset keys(held)' },
+  /* 31 */ { kind: 'if', file, line: 56, column: 15, text: 'exists _, g in grants: not g.leased' },
+  /* 32 */ { kind: 'when', file, line: 61, column: 10, text: 'msg is RequestSubmitted(_, order, _) and order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
+  /* 33 */ { kind: 'when', file, line: 61, column: 51, text: 'order is SetTicket(ticket, granted, _)', reason: 'it is no revocation' },
+  /* 34 */ { kind: 'if', file, line: 62, column: 8, text: 'not granted and ticket in keys(grants)' },
+  /* 35 */ { kind: 'when', file, line: 66, column: 10, text: 'not established', reason: 'the state belongs to this cluster' },
+  /* 36 */ { kind: 'assign', file, line: 67, column: 5, text: 'revoked := {}', field: 'revoked' },
+  /* 37 */ { kind: 'assign', file, line: 68, column: 5, text: 'managedTickets := hostedTickets', field: 'managedTickets' },
+  /* 38 */ { kind: 'assign', file, line: 73, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 39 */ { kind: 'assign', file, line: 74, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 40 */ { kind: 'if', file, line: 76, column: 8, text: 'held != {} or revoked != {}' },
+  /* 41 */ { kind: 'where', file, line: 83, column: 58, text: 'ring == position.ring' },
+  /* 42 */ { kind: 'where', file, line: 84, column: 42, text: 'ring == position.ring' },
+  /* 43 */ { kind: 'when', file, line: 108, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
+  /* 44 */ { kind: 'if', file, line: 116, column: 12, text: 'from != self' },
+  /* 45 */ { kind: 'if', file, line: 117, column: 12, text: 'not armed(expires(ticket))' },
+  /* 46 */ { kind: 'if', file, line: 119, column: 49, text: 'granted' },
+  /* 47 */ { kind: 'where', file, line: 124, column: 42, text: 'ticket in grants and not grants[ticket].leased' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
   state: [
     { name: 'revoked', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: true },
+    { name: 'managedTickets', shape: { kind: 'set', of: { kind: 'text' } }, durable: true },
     { name: 'held', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
     { name: 'grants', shape: { kind: 'map', key: { kind: 'text' }, of: GrantShape }, durable: false },
     { name: 'revocations', shape: { kind: 'map', key: { kind: 'text' }, of: PlaceShape }, durable: false },
     { name: 'position', shape: PlaceShape, durable: false },
     { name: 'lag', shape: { kind: 'duration' }, durable: false },
+    { name: 'hostedTickets', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    {
+      name: 'memberHosts',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'text' } } },
+      durable: false,
+    },
+    { name: 'mutesMembers', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
   react,
@@ -475,20 +695,41 @@ const rules: Rules<LeasesConfig, LeasesState> = {
 
 /** spec/cluster/leases.mu:24 */
 export const Leases: Machine<LeasesConfig, LeasesState, {
-  hears: Regular | TakeDeliveries | WatchGrants | MessageQueued | StateSetAside | Synchronized | Announced | Ask | Obey,
-  emits: TicketsAre | LeaseExpired | Announce | GrantInDoubt | LookAhead,
+  hears: ProtocolAgreed
+    | MemberIntroduced
+    | UnmanageTicket
+    | CallMember
+    | AnswerCall
+    | Regular
+    | TakeDeliveries
+    | WatchGrants
+    | MessageQueued
+    | StateSetAside
+    | Synchronized
+    | Announced
+    | Ask
+    | Obey,
+  emits: Announce | MemberCalled | MemberAnswered | TicketsAre | LeaseExpired | GrantInDoubt | LookAhead | Obey,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '33f330a8f7aa5e3f9a8fdd13a07d2791caf10d7c52ea8bf6c8f77ccf0cf03a5a',
+  hash: 'ffb203e0a525d3d62aae7ee50617dad619532fb294783d2e67ecfa3ba52f6d23',
   config: settings.fields,
   phases: [],
   state: rules.state,
-  timers: [{ kind: 'record', name: 'expires', tag: true, fields: [{ name: 'ticket', shape: { kind: 'text' } }] }],
+  timers: [
+    { kind: 'record', name: 'expires', tag: true, fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
+    { kind: 'record', name: 'memberSilence', tag: true, fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
+  ],
   receives: [],
   hears: [
+    ProtocolAgreedShape,
+    MemberIntroducedShape,
+    UnmanageTicketShape,
+    CallMemberShape,
+    AnswerCallShape,
     RegularShape,
     TakeDeliveriesShape,
     WatchGrantsShape,
@@ -500,7 +741,16 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
     ObeyShape,
   ],
   sends: [],
-  emits: [TicketsAreShape, LeaseExpiredShape, AnnounceShape, GrantInDoubtShape, LookAheadShape],
+  emits: [
+    AnnounceShape,
+    MemberCalledShape,
+    MemberAnsweredShape,
+    TicketsAreShape,
+    LeaseExpiredShape,
+    GrantInDoubtShape,
+    LookAheadShape,
+    ObeyShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

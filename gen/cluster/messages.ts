@@ -147,6 +147,7 @@ export type Order =
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
   | Rec & { readonly kind: 'Revise'; readonly edit: Edit }
   | Rec & { readonly kind: 'SetTicket'; readonly ticket: string; readonly granted: boolean; readonly standby: boolean }
+  | Rec & { readonly kind: 'SetTicketStandby'; readonly ticket: string; readonly on: boolean }
   | Rec & {
     readonly kind: 'LeaseTicket'
     readonly ticket: string
@@ -164,7 +165,7 @@ export type Order =
 
 /**
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
- * was sent on an earlier ring. (spec/cluster/messages.mu:133)
+ * was sent on an earlier ring. (spec/cluster/messages.mu:135)
  */
 export type CibWord =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
@@ -274,39 +275,60 @@ export type CibWord =
   | Rec & { readonly kind: 'RolesKnown'; readonly ring: Ring; readonly report: RoleReport }
   | Rec & { readonly kind: 'CanPlan'; readonly ring: Ring; readonly able: boolean }
   | Rec & { readonly kind: 'DeletionsKnown'; readonly ring: Ring; readonly deletions: SortedSet<Deletion> }
+  | Rec & {
+    readonly kind: 'TicketMembers'
+    readonly ring: Ring
+    readonly hosted: SortedSet<string>
+    readonly managed: SortedSet<string>
+  }
+  | Rec & { readonly kind: 'TicketUnmanaged'; readonly ticket: string }
+  | Rec & {
+    readonly kind: 'MemberCall'
+    readonly ring: Ring
+    readonly id: number
+    readonly host: NodeId
+    readonly request: string
+  }
+  | Rec & {
+    readonly kind: 'MemberReply'
+    readonly ring: Ring
+    readonly id: number
+    readonly caller: NodeId
+    readonly answer: string
+  }
 
-/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:261) */
+/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:271) */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:263) */
+/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:273) */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * A message that still waits in the queue of `totem/delivery-queue`, and may never take effect.
- * (spec/cluster/messages.mu:265)
+ * (spec/cluster/messages.mu:275)
  */
 export type MessageQueued = Rec & { readonly kind: 'MessageQueued'; readonly msg: CibWord }
 
 /**
  * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
  * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
- * (spec/cluster/messages.mu:269)
+ * (spec/cluster/messages.mu:279)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** The result of `RunAgent`. (spec/cluster/messages.mu:271) */
+/** The result of `RunAgent`. (spec/cluster/messages.mu:281) */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
 /**
  * Comes before the `AgentExited` of a stop whose agent asks for settling stops.
- * (spec/cluster/messages.mu:273)
+ * (spec/cluster/messages.mu:283)
  */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
  * other parameters than the stored CIB has.
- * `sameBoot`: the machine has not been reset since. (spec/cluster/messages.mu:277)
+ * `sameBoot`: the machine has not been reset since. (spec/cluster/messages.mu:287)
  */
 export type Inherited = Rec & {
   readonly kind: 'Inherited'
@@ -316,11 +338,11 @@ export type Inherited = Rec & {
 
 /**
  * Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
- * (spec/cluster/messages.mu:279)
+ * (spec/cluster/messages.mu:289)
  */
 export type CompareParameters = Rec & { readonly kind: 'CompareParameters'; readonly job: Job }
 
-/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:281) */
+/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:291) */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly job: Job
@@ -330,67 +352,67 @@ export type ParametersCompared = Rec & {
 /**
  * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
  * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
- * (spec/cluster/messages.mu:284)
+ * (spec/cluster/messages.mu:294)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
 /**
  * The answer to `SubmitRequest`. `done` means that all members have applied the request.
- * (spec/cluster/messages.mu:286)
+ * (spec/cluster/messages.mu:296)
  */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** Withdraws an unanswered request. (spec/cluster/messages.mu:288) */
+/** Withdraws an unanswered request. (spec/cluster/messages.mu:298) */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:290) */
+/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:300) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
-/** Asks the runtime for the local time. `ClockRead` is the answer. (spec/cluster/messages.mu:292) */
+/** Asks the runtime for the local time. `ClockRead` is the answer. (spec/cluster/messages.mu:302) */
 export type ReadClock = Rec & { readonly kind: 'ReadClock' }
 
-/** spec/cluster/messages.mu:293 */
+/** spec/cluster/messages.mu:303 */
 export type ClockRead = Rec & { readonly kind: 'ClockRead'; readonly reading: LocalTime }
 
-/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:296) */
+/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:306) */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:298) */
+/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:308) */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** `node` has computed another plan than this member. (spec/cluster/messages.mu:300) */
+/** `node` has computed another plan than this member. (spec/cluster/messages.mu:310) */
 export type PlansDiffer = Rec & { readonly kind: 'PlansDiffer'; readonly node: NodeId }
 
-/** The planner has ended with an error on this member. (spec/cluster/messages.mu:302) */
+/** The planner has ended with an error on this member. (spec/cluster/messages.mu:312) */
 export type PlanFailed = Rec & { readonly kind: 'PlanFailed'; readonly error: string }
 
 /**
  * In place of `Planned`: the steps of `cluster/planner/fallback` begin, and fence these nodes.
- * (spec/cluster/messages.mu:304)
+ * (spec/cluster/messages.mu:314)
  */
 export type FallbackBegun = Rec & { readonly kind: 'FallbackBegun'; readonly fenced: SortedSet<NodeId> }
 
 /**
  * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
- * (spec/cluster/messages.mu:306)
+ * (spec/cluster/messages.mu:316)
  */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
-/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:309) */
+/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:319) */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:311) */
+/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:321) */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
 /**
  * From replication, before `Synchronized`: the new ring uses this version of the protocol.
- * (spec/cluster/messages.mu:313)
+ * (spec/cluster/messages.mu:323)
  */
 export type ProtocolAgreed = Rec & { readonly kind: 'ProtocolAgreed'; readonly protocol: number }
 
 /**
  * From replication, before `Synchronized`: the stored state was of another cluster. If this daemon was `established` in that one, what
- * it knows of the other machines still holds. (spec/cluster/messages.mu:316)
+ * it knows of the other machines still holds. (spec/cluster/messages.mu:326)
  */
 export type StateSetAside = Rec & {
   readonly kind: 'StateSetAside'
@@ -400,7 +422,7 @@ export type StateSetAside = Rec & {
 
 /**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster/messages.mu:319)
+ * this node's previous configuration. (spec/cluster/messages.mu:329)
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
@@ -410,29 +432,29 @@ export type Synchronized = Rec & {
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster/messages.mu:321)
+ * (spec/cluster/messages.mu:331)
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:323) */
+/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:333) */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:325) */
+/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:335) */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
 /**
  * From the leases: the granted tickets. The value is true for a ticket on standby.
- * (spec/cluster/messages.mu:327)
+ * (spec/cluster/messages.mu:337)
  */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
 /**
  * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster/messages.mu:329)
+ * (spec/cluster/messages.mu:339)
  */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
@@ -441,13 +463,13 @@ export type AttributesAre = Rec & {
 
 /**
  * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster/messages.mu:331)
+ * (spec/cluster/messages.mu:341)
  */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
- * (spec/cluster/messages.mu:333)
+ * (spec/cluster/messages.mu:343)
  */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
@@ -458,14 +480,14 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster/messages.mu:335)
+ * (spec/cluster/messages.mu:345)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
  * was computed from, at sequence number `place`, since the configuration may change again in the same step. The `deferred` actions are left
- * to a later transition. (spec/cluster/messages.mu:339)
+ * to a later transition. (spec/cluster/messages.mu:349)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -478,23 +500,23 @@ export type Planned = Rec & {
 
 /**
  * To the executor: run an operation. `action` is its index in the transition, or -1 for an operation that the controller added.
- * (spec/cluster/messages.mu:341)
+ * (spec/cluster/messages.mu:351)
  */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster/messages.mu:342 */
+/** spec/cluster/messages.mu:352 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** From the executor: the result of an operation. (spec/cluster/messages.mu:344) */
+/** From the executor: the result of an operation. (spec/cluster/messages.mu:354) */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:346) */
+/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:356) */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
  * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:350)
+ * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:360)
  */
 export type Expecting = Rec & {
   readonly kind: 'Expecting'
@@ -507,29 +529,32 @@ export type Expecting = Rec & {
 
 /**
  * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
- * (spec/cluster/messages.mu:358)
+ * (spec/cluster/messages.mu:368)
  */
 export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster/messages.mu:360)
+ * (spec/cluster/messages.mu:370)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster/messages.mu:362)
+ * (spec/cluster/messages.mu:372)
  */
 export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** A satellite has reported its whole state. (spec/cluster/messages.mu:364) */
+/** A satellite has reported its whole state. (spec/cluster/messages.mu:374) */
 export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
 
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:366) */
+/** These satellites get a new grace period. (spec/cluster/messages.mu:376) */
+export type GraceRenewed = Rec & { readonly kind: 'GraceRenewed'; readonly satellites: SortedSet<NodeId> }
+
+/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:378) */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** The result of an operation on a satellite. (spec/cluster/messages.mu:368) */
+/** The result of an operation on a satellite. (spec/cluster/messages.mu:380) */
 export type RemoteRan = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
@@ -537,18 +562,18 @@ export type RemoteRan = Rec & {
   readonly ending: Ending
 }
 
-/** A satellite wants to shut down. (spec/cluster/messages.mu:370) */
+/** A satellite wants to shut down. (spec/cluster/messages.mu:382) */
 export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
 /**
  * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster/messages.mu:372)
+ * (spec/cluster/messages.mu:384)
  */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster/messages.mu:374)
+ * (spec/cluster/messages.mu:386)
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
@@ -676,6 +701,10 @@ export const OrderShape: EnumShape = {
         { name: 'granted', shape: { kind: 'bool' } },
         { name: 'standby', shape: { kind: 'bool' } },
       ],
+    },
+    {
+      name: 'SetTicketStandby',
+      fields: [{ name: 'ticket', shape: { kind: 'text' } }, { name: 'on', shape: { kind: 'bool' } }],
     },
     {
       name: 'LeaseTicket',
@@ -914,6 +943,33 @@ export const CibWordShape: EnumShape = {
     {
       name: 'DeletionsKnown',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'deletions', shape: { kind: 'set', of: DeletionShape } }],
+    },
+    {
+      name: 'TicketMembers',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'hosted', shape: { kind: 'set', of: { kind: 'text' } } },
+        { name: 'managed', shape: { kind: 'set', of: { kind: 'text' } } },
+      ],
+    },
+    { name: 'TicketUnmanaged', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
+    {
+      name: 'MemberCall',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'id', shape: { kind: 'int' } },
+        { name: 'host', shape: { kind: 'node' } },
+        { name: 'request', shape: { kind: 'text' } },
+      ],
+    },
+    {
+      name: 'MemberReply',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'id', shape: { kind: 'int' } },
+        { name: 'caller', shape: { kind: 'node' } },
+        { name: 'answer', shape: { kind: 'text' } },
+      ],
     },
   ],
 }
@@ -1229,6 +1285,13 @@ export const RemoteFoundShape: RecordShape = {
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'own', shape: OwnShape }],
 }
 
+export const GraceRenewedShape: RecordShape = {
+  kind: 'record',
+  name: 'GraceRenewed',
+  tag: true,
+  fields: [{ name: 'satellites', shape: { kind: 'set', of: { kind: 'node' } } }],
+}
+
 export const RemoteLostShape: RecordShape = {
   kind: 'record',
   name: 'RemoteLost',
@@ -1290,7 +1353,7 @@ export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSe
 
 /**
  * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/messages.mu:124)
+ * (spec/cluster/messages.mu:126)
  */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' ||
@@ -1300,41 +1363,41 @@ export function isPerishable(order: Order): boolean {
     order.kind === 'FenceAtOnce'
 }
 
-/** spec/cluster/messages.mu:376 */
+/** spec/cluster/messages.mu:388 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '376:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '388:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster/messages.mu:377 */
+/** spec/cluster/messages.mu:389 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** spec/cluster/messages.mu:378 */
+/** spec/cluster/messages.mu:390 */
 export function mappingOf(cluster: Cluster): Seating {
   return Seating$({ nodes: cluster.cib.nodes, hosts: cluster.hosts })
 }
 
-/** spec/cluster/messages.mu:379 */
+/** spec/cluster/messages.mu:391 */
 export function withMapping(cluster: Cluster, now: Seating): Cluster {
   return alter(cluster, { hosts: now.hosts, cib: alter(cluster.cib, { nodes: now.nodes }) })
 }
 
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:383) */
+/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:395) */
 export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** A boolean as the value of an attribute. (spec/cluster/messages.mu:389) */
+/** A boolean as the value of an attribute. (spec/cluster/messages.mu:401) */
 export function booleanValue(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:393) */
+/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:405) */
 export function withTransientAttributes(
   given2: Cluster,
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -1346,8 +1409,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '396:44'), valueAt(written, n, '396:64')),
-          '396:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '408:44'), valueAt(written, n, '408:64')),
+          '408:5',
         ),
       }),
     })

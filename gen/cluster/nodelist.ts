@@ -561,7 +561,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '20a5e0d60e55d16cecc69f62c80423b713a1e9d53cc82e6ed89eb39a10b1025d',
+  hash: '4476e28c6e33a808d4439008194e2731fa5fc81a4140dfdfdab7e46a0f1ba62f',
   config: settings.fields,
   phases: [],
   state: rules.state,

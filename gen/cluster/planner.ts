@@ -54,6 +54,7 @@ import { inFormerOrder } from '../cluster/planner/former-order.ts'
 import { withHiddenRoles } from '../cluster/planner/hidden-roles.ts'
 import { promotionRetry, withPromotionsPaused } from '../cluster/planner/promotions.ts'
 import { type Replan, ReplanShape } from '../cluster/planner/replanning.ts'
+import { fencingRivalsFirst } from '../cluster/planner/rivals.ts'
 import { probesFirst, withoutAnsweredProbes } from '../cluster/probes-first.ts'
 import { overdueClearings } from '../cluster/recheck.ts'
 import {
@@ -95,6 +96,7 @@ import {
   deadManProtocol,
   gateProtocol,
   protocolVersion,
+  rivalsProtocol,
   rolesProtocol,
   unfencingProtocol,
 } from '../cluster/versions.ts'
@@ -120,7 +122,7 @@ const { itemAt, replaceAt } = partialOps(file)
  * - `urgent`: a ticket is lost while actions are in flight, or while the cluster is `startingUp` and waits for its nodes.
  * - `hasLeftovers`: a member has yet to probe a resource that its previous daemon may have left active.
  *
- * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:43)
+ * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:44)
  */
 export type PlanInput = Rec & {
   readonly cluster: Cluster
@@ -146,7 +148,7 @@ export type PlanInput = Rec & {
  * - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
  * - `bypassesFencing`: the steps are those of `cluster/planner/dead-man`, whose graph says nothing about unclean nodes.
  * - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
- * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:81)
+ * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:82)
  */
 export type TransitionPlan = Rec & {
   readonly steps: SortedMap<number, Step>
@@ -248,7 +250,7 @@ const TransitionPlan$ = maker<TransitionPlan>(
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const Passes$ = maker<Deed>('kind')
 
-/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:62) */
+/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:63) */
 export function idleInput(cib: Cib): PlanInput {
   return PlanInput$({
     cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
@@ -269,7 +271,7 @@ export function idleInput(cib: Cib): PlanInput {
   })
 }
 
-/** spec/cluster/planner.mu:95 */
+/** spec/cluster/planner.mu:96 */
 export function planTransition(input2: PlanInput): TransitionPlan {
   const plan = regularPlan(input2)
   const isStuck = input2.protocol >= deadManProtocol &&
@@ -277,7 +279,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
   return isStuck ? stoppingUnfenced(plan, input2) : plan
 }
 
-/** Replaces a plan by the stops for a lost ticket, if any can begin. (spec/cluster/planner.mu:103) */
+/** Replaces a plan by the stops for a lost ticket, if any can begin. (spec/cluster/planner.mu:104) */
 export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): TransitionPlan {
   const cib = withoutFencing(schedulerInput(regular.cluster.cib, alter(input2, { urgent: true })))
   const transition = scheduleWithoutDeadlock(assumingActive(cib))
@@ -309,7 +311,7 @@ export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): Tr
   })
 }
 
-/** spec/cluster/planner.mu:127 */
+/** spec/cluster/planner.mu:128 */
 export function regularPlan(input2: PlanInput): TransitionPlan {
   const cluster = withLocks(input2.cluster, input2.locks)
   const cib = schedulerInput(cluster.cib, input2)
@@ -410,7 +412,7 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
 
 /**
  * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
- * (spec/cluster/planner.mu:187)
+ * (spec/cluster/planner.mu:188)
  */
 export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
   if (size(input2.doubted) === 0) {
@@ -426,12 +428,12 @@ export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string>
   return union(configured, intersect(input2.doubted, keysOf(input2.memory.unverified)))
 }
 
-/** spec/cluster/planner.mu:195 */
+/** spec/cluster/planner.mu:196 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:199 */
+/** spec/cluster/planner.mu:200 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
@@ -446,9 +448,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '212:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '213:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '213:37'), history), '213:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '214:37'), history), '214:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -461,7 +463,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:227) */
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:228) */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -472,7 +474,7 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
 
 /**
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:234)
+ * (spec/cluster/planner.mu:235)
  */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -482,7 +484,7 @@ export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: 
 
 /**
  * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:239)
+ * (spec/cluster/planner.mu:240)
  */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
@@ -502,6 +504,9 @@ export function possibleSteps(
   if (size(away) !== 0) {
     steps2 = independentOf(steps2, work, away)
   }
+  if (input2.protocol >= rivalsProtocol) {
+    steps2 = fencingRivalsFirst(steps2, input2.cluster)
+  }
   if (input2.protocol < unfencingProtocol) {
     return steps2
   }
@@ -510,7 +515,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:257) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:260) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -533,13 +538,13 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:273 */
+/** spec/cluster/planner.mu:276 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:276 */
+/** spec/cluster/planner.mu:279 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -564,7 +569,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:298)
+ * (spec/cluster/planner.mu:301)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -595,7 +600,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:319 */
+/** spec/cluster/planner.mu:322 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

@@ -6,6 +6,7 @@ import {
   emptyMap,
   emptySet,
   has,
+  indices,
   meets,
   only,
   put,
@@ -34,7 +35,7 @@ import { boolValue, emptyContext, merged } from '../policy/values.ts'
  */
 
 const file = 'spec/cluster/recovery.mu'
-const { int, itemAt, min, nested, round } = partialOps(file)
+const { int, itemAt, min, nested, round, valueAt } = partialOps(file)
 
 /** Where the transition starts the resource after the stop. (spec/cluster/recovery.mu:16) */
 export type Intent = 'Local' | 'Elsewhere' | 'Nowhere'
@@ -50,7 +51,7 @@ export type Planned = Rec & { readonly resource: number; readonly host: number; 
 
 /**
  * A resource that is stopped because it failed, and the CIB entries of the primitives that are stopped because they depend on it.
- * (spec/cluster/recovery.mu:64)
+ * (spec/cluster/recovery.mu:81)
  */
 export type Cause = Rec & { readonly resource: number; readonly left: number; readonly dependents: SortedSet<number> }
 
@@ -122,17 +123,18 @@ export function recoveryHintsOn(transition: Transition, host: number): SortedMap
   }
   const starts = plannedIn(transition, 'Start', taskStart)
   const causes = causesOf(work, stops)
+  const held = heldForRestart(work.cib, host)
   let notices: SortedMap<Job, Notice> = emptyMap<Job, Notice>()
   for (const stop of stops.items) {
-    const planned = intentOf(starts, stop.job, host)
+    const planned: Intent = (has(held, stop.job.name) ? 'Local' : intentOf(starts, stop.job, host)) as Intent
     const tries = new List<number>(
       causes.items.filter(
-        c => c.resource === stop.resource || has(c.dependents, itemAt(work.resources, stop.resource, '47:44').entry)
+        c => c.resource === stop.resource || has(c.dependents, itemAt(work.resources, stop.resource, '48:44').entry)
       ).map(c => c.left),
     )
     const left: number | null = (size(tries) === 0
       ? null
-      : planned === 'Local' ? min(tries, '49:76') : 0) as number | null
+      : planned === 'Local' ? min(tries, '50:76') : 0) as number | null
     const key = stop.job
     notices = put(notices, key, Notice$({ planned, left }))
   }
@@ -141,21 +143,46 @@ export function recoveryHintsOn(transition: Transition, host: number): SortedMap
 
 /**
  * Any instance of an anonymous clone counts as the same resource, since its agent cannot tell them apart.
- * (spec/cluster/recovery.mu:56)
+ * (spec/cluster/recovery.mu:57)
  */
 export function intentOf(starts: List<Planned>, job: Job, host: number): Intent {
   const hosts = setOf<number>(starts.items.filter(s => sameResource(s.job, job)).map(s => s.host))
   return has(hosts, host) ? 'Local' : size(hosts) === 0 ? 'Nowhere' : 'Elsewhere'
 }
 
-/** spec/cluster/recovery.mu:66 */
+/**
+ * The resources that an operator's restart stops on this host, and those that depend on them. A restart is two changes of the CIB, so no
+ * transition has both its stop and its start. The value of the internal meta-attribute `#restart` is a node's name, or empty for all.
+ * (spec/cluster/recovery.mu:64)
+ */
+export function heldForRestart(cib: Cib, host: number): SortedSet<string> {
+  const marked = setOf<number>(
+    indices(cib.resources).items.filter(
+      e => itemAt(cib.resources, e, '68:27').meta.items.some(
+        pairs2 => has(pairs2.values, '#restart') &&
+          among<string>(valueAt(pairs2.values, '#restart', '69:38').text, '', itemAt(cib.nodes, host, '69:77').name)
+      )
+    ),
+  )
+  if (size(marked) === 0) {
+    return emptySet<string>()
+  }
+  const all = toSet(indices(cib.resources))
+  let held: SortedSet<number> = only(all, e2 => meets(lineage(cib, e2), marked))
+  for (const e3 of held.items) {
+    held = union(held, dependentsAmong(cib, e3, without(all, held)))
+  }
+  return setOf<string>(held.items.map(e4 => itemAt(cib.resources, e4, '75:12').name))
+}
+
+/** spec/cluster/recovery.mu:83 */
 export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
-  const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '67:20').entry))
+  const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '84:20').entry))
   let causes: List<Cause> = List.of<Cause>()
   for (const stop of stops.items) {
     const left = recoveriesLeft(work, stop.resource, stop.host)
     if (left !== null) {
-      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '71:50').entry, stopping)
+      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '88:50').entry, stopping)
       causes = append(causes, Cause$({ resource: stop.resource, left, dependents }))
     } else {}
   }
@@ -164,27 +191,27 @@ export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
 
 /**
  * `migration-threshold` minus the fail count on this node, which includes the current failure.
- * (spec/cluster/recovery.mu:79)
+ * (spec/cluster/recovery.mu:96)
  */
 export function recoveriesLeft(work: Work_, r: number, host: number): number | null {
-  const resource = itemAt(work.resources, r, '80:18')
+  const resource = itemAt(work.resources, r, '97:18')
   const count = unexpiredFailCount(work, r, host, failureTimeoutOf(work, r)).count
   if (!resource.failed || count === 0) {
     return null
   }
   const unlimited = resource.threshold === 0 || resource.threshold >= infinity && count < infinity
-  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '84:54'))
+  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '101:54'))
 }
 
 /**
  * The entries in `among` that are ordered after a primitive, directly or through other entries in `among`.
- * (spec/cluster/recovery.mu:88)
+ * (spec/cluster/recovery.mu:105)
  */
 export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<number>): SortedSet<number> {
   let found: SortedSet<number> = emptySet<number>()
   let latest: SortedSet<number> = setOf<number>([entry])
   for (let turn = 0; size(latest) !== 0; turn++) {
-    round(turn, 100000, '91:3')
+    round(turn, 100000, '108:3')
     let behind: SortedSet<number> = emptySet<number>()
     for (const e of latest.items) {
       behind = union(behind, orderedBehind(cib, e))
@@ -197,12 +224,12 @@ export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<numbe
 
 /**
  * The later members of the entry's ordered group, and the resources that a mandatory ordering starts after the entry or its parents.
- * (spec/cluster/recovery.mu:101)
+ * (spec/cluster/recovery.mu:118)
  */
 export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   const own = lineage(cib, entry)
   let behind: SortedSet<number> = emptySet<number>()
-  for (const parent of own.items.map(e => itemAt(cib.resources, e, '104:18'))) {
+  for (const parent of own.items.map(e => itemAt(cib.resources, e, '121:18'))) {
     if (parent.sort === 'Group' && boolValue(merged(parent.meta, emptyContext), 'ordered', true)) {
       behind = union(behind, setOf<number>(parent.members.items.filter(m => m > entry)))
     }
@@ -226,22 +253,22 @@ export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   return behind
 }
 
-/** A resource's entry and the entries of all groups and clones that contain it. (spec/cluster/recovery.mu:120) */
+/** A resource's entry and the entries of all groups and clones that contain it. (spec/cluster/recovery.mu:137) */
 export function lineage(cib: Cib, entry: number): SortedSet<number> {
   return nested(
     () => {
-      const parent = itemAt(cib.resources, entry, '120:52').parent
+      const parent = itemAt(cib.resources, entry, '137:52').parent
       if (parent === null) return setOf<number>([entry])
       return union(setOf<number>([entry]), lineage(cib, parent))
     },
-    '120:1',
+    '137:1',
   )
 }
 
 /**
  * The settling stops that are due. A settling stop repeats the stop of an inactive resource, to inform its agent that an announced
  * restart on this node has been abandoned. `promised` holds the stops that announced one.
- * (spec/cluster/recovery.mu:129)
+ * (spec/cluster/recovery.mu:146)
  */
 export function settlingStopsDue(
   transition: Transition,
@@ -255,9 +282,11 @@ export function settlingStopsDue(
   const probes = new List<Planned>(
     plannedIn(transition, 'Monitor', taskMonitor).items.filter(p => p.host === host && isProbe(p.job)),
   )
+  const held = heldForRestart(transition.work.cib, host)
   return mapOf<Job, Notice>(
     promised.items.filter(
       job => intentOf(starts, job, host) !== 'Local' &&
+        !has(held, job.name) &&
         mayStop(transition.work, job, host) &&
         !probes.items.some(p2 => sameResource(p2.job, job))
     ).map(job => [job, Notice$({ planned: intentOf(starts, job, host), left: 0 })] as const),
@@ -266,10 +295,10 @@ export function settlingStopsDue(
 
 /**
  * Whether the resource is managed and inactive on the host, and the host is online, clean and not in maintenance.
- * (spec/cluster/recovery.mu:143)
+ * (spec/cluster/recovery.mu:162)
  */
 export function mayStop(work: Work_, job: Job, host: number): boolean {
-  const node = itemAt(work.hosts, host, '144:14')
+  const node = itemAt(work.hosts, host, '163:14')
   const instances = new List<Resource>(
     work.resources.items.filter(r => r.name === job.name && (job.number === null || r.number === job.number)),
   )

@@ -18,7 +18,14 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { afterCleanup } from '../cluster/cleanup.ts'
-import { type Noticed, NoticedShape } from '../cluster/executor.ts'
+import {
+  type Noticed,
+  NoticedShape,
+  type PromisesChanged,
+  PromisesChangedShape,
+  type SettlingOrdered,
+  SettlingOrderedShape,
+} from '../cluster/executor.ts'
 import {
   type CancelRecurring,
   CancelRecurringShape,
@@ -61,6 +68,10 @@ import {
   EnquireShape,
   type Render,
   RenderShape,
+  type RestartsPromised,
+  RestartsPromisedShape,
+  type SettleStop,
+  SettleStopShape,
   type Tenure,
   TenureShape,
 } from '../cluster/remote-messages.ts'
@@ -83,16 +94,16 @@ const file = 'spec/cluster/remote-executor.mu'
 
 /**
  * From the runtime: shut down, once the cluster has moved the resources away.
- * (spec/cluster/remote-executor.mu:21)
+ * (spec/cluster/remote-executor.mu:22)
  */
 export type Resign = Rec & { readonly kind: 'Resign' }
 
-/** To the runtime, at startup. It answers with `Inherited`. (spec/cluster/remote-executor.mu:23) */
+/** To the runtime, at startup. It answers with `Inherited`. (spec/cluster/remote-executor.mu:24) */
 export type RemoteStarted = Rec & { readonly kind: 'RemoteStarted' }
 
 /**
  * To the runtime, before `Execute`: the agent's parameters for an operation.
- * (spec/cluster/remote-executor.mu:25)
+ * (spec/cluster/remote-executor.mu:26)
  */
 export type Supplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
 
@@ -111,18 +122,20 @@ const parting$ = maker<Named>('kind')
 const escalation$ = maker<Named>('kind')
 const RemoteStarted$ = maker<RemoteStarted>('kind')
 const Execute$ = maker<Execute>('kind', 'job', 'action')
+const RestartsPromised$ = maker<RestartsPromised>('kind', 'session', 'stops')
 const WholeState$ = maker<Account>('kind', 'own')
 const Supplied$ = maker<Supplied>('kind', 'job', 'call')
 const Noticed$ = maker<Noticed>('kind', 'job', 'notice')
 const CancelRecurring$ = maker<CancelRecurring>('kind', 'job')
 const FencedAlive$ = maker<FencedAlive>('kind')
+const SettlingOrdered$ = maker<SettlingOrdered>('kind', 'job', 'notice')
 const JobResult$ = maker<Account>('kind', 'job', 'ending')
 const ShutdownWanted$ = maker<Account>('kind')
 const Render$ = maker<Render>('kind', 'tenure', 'account')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 
-/** spec/cluster/remote-executor.mu:27 */
+/** spec/cluster/remote-executor.mu:28 */
 export function isLater(one: Tenure, other: Tenure | null): boolean {
   if (other !== null) return same(one.ring, other.ring) ? one.serial > other.serial : one.ring.seq > other.ring.seq
   return true
@@ -151,6 +164,8 @@ export interface RemoteExecutorState {
   readonly own: Own
   /** `start-failure-is-fatal`, as of the last `BeginJob`. */
   readonly fatal: boolean
+  /** The `promised` of its `Executor`. */
+  readonly promisedStops: SortedSet<Job>
   /** The satellite has asked to shut down. */
   readonly resigning: boolean
   readonly armed: SortedSet<Named>
@@ -174,6 +189,7 @@ function fresh(): RemoteExecutorState {
     holds: false,
     own: emptyHistory,
     fatal: true,
+    promisedStops: emptySet<Job>(),
     resigning: false,
     armed: emptySet(),
   }
@@ -189,6 +205,7 @@ function copy(state: RemoteExecutorState): Open<RemoteExecutorState> {
     holds: state.holds,
     own: state.own,
     fatal: state.fatal,
+    promisedStops: state.promisedStops,
     resigning: state.resigning,
     armed: state.armed,
   }
@@ -209,6 +226,11 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
       .with('Working', () => (x, { body, from }) => onDirect(x, body as Direct, from))
       .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
       .exhaustive())
+    .with('PromisesChanged', () => (x, { body }) => onPromisesChanged(x, body as PromisesChanged))
+    .with('SettleStop', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
+      .with('Working', () => (x, { body, from }) => onSettleStop(x, body as SettleStop, from))
+      .with('Dismissed', () => ignoring('the daemon only waits for its agents to end'))
+      .exhaustive())
     .with('Finished', () => (x, { body }) => onFinished(x, body as Finished))
     .with('Resign', () => match<RemoteExecutorPhase, Reaction<RemoteExecutorWork>>(phase)
       .with('Working', () => x => onResign(x))
@@ -225,7 +247,7 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-executor.mu:62 */
+/** spec/cluster/remote-executor.mu:65 */
 function onStart(x: RemoteExecutorWork): void {
   x.emit(RemoteStarted$({ kind: 'RemoteStarted' }))
 }
@@ -233,7 +255,7 @@ function onStart(x: RemoteExecutorWork): void {
 /**
  * Probes every resource that the previous daemon may have left active. The scheduler would probe only configured resources, with
  * their current parameters. Those that are found have their parameters compared.
- * (spec/cluster/remote-executor.mu:65)
+ * (spec/cluster/remote-executor.mu:68)
  */
 function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   const { state } = x
@@ -243,7 +265,7 @@ function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:72 */
+/** spec/cluster/remote-executor.mu:75 */
 function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   const { state } = x
   state.master = x.wrote(5, parent)
@@ -251,14 +273,14 @@ function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   state.holds = x.wrote(7, false)
 }
 
-/** spec/cluster/remote-executor.mu:79 */
+/** spec/cluster/remote-executor.mu:82 */
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
   state.master = x.wrote(8, null)
   state.holds = x.wrote(9, false)
 }
 
-/** spec/cluster/remote-executor.mu:84 */
+/** spec/cluster/remote-executor.mu:87 */
 function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
   const { state } = x
   if (!x.asked(10, state.master === peer)) return x.refuse(10) // the peer is not the current parent
@@ -270,18 +292,21 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   )
   state.own = x.wrote(14, withOutdatedParameters(state.own, changed))
   state.definitions = x.wrote(15, defined)
+  if (x.asked(16, size(state.promisedStops) !== 0)) {
+    x.send(RestartsPromised$({ kind: 'RestartsPromised', session: next, stops: state.promisedStops }), peer)
+  }
   sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:101 */
+/** spec/cluster/remote-executor.mu:105 */
 function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
   const { state } = x
   // the command is not from the current session
-  if (!x.asked(16, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(16)
+  if (!x.asked(17, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(17)
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
-    state.fatal = x.wrote(17, now)
-    state.own = x.wrote(18, withPendingOperation(state.own, job))
+    state.fatal = x.wrote(18, now)
+    state.own = x.wrote(19, withPendingOperation(state.own, job))
     x.emit(Supplied$({ kind: 'Supplied', job, call }))
     if (notice !== null) {
       x.emit(Noticed$({ kind: 'Noticed', job, notice }))
@@ -291,62 +316,82 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
     x.emit(Execute$({ kind: 'Execute', job, action }))
   } else if (directive.kind === 'CancelJob') {
     const { job: job2 } = directive
-    state.own = x.wrote(19, withoutMonitor(state.own, job2))
+    state.own = x.wrote(20, withoutMonitor(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (directive.kind === 'ForgiveFailures') {
     const { name: name2 } = directive
-    state.own = x.wrote(20, withFailuresCleared(state.own, name2))
+    state.own = x.wrote(21, withFailuresCleared(state.own, name2))
   } else if (directive.kind === 'ForgetHistory') {
     const { name: name3 } = directive
-    state.own = x.wrote(21, withoutHistory(state.own, name3))
+    state.own = x.wrote(22, withoutHistory(state.own, name3))
   } else if (directive.kind === 'ApplyCleanup') {
     const { cleanup, names } = directive
-    state.own = x.wrote(22, afterCleanup(state.own, cleanup, names))
+    state.own = x.wrote(23, afterCleanup(state.own, cleanup, names))
   } else if (directive.kind === 'MarkUnfenced') {
-    state.own = x.wrote(23, withUnfencedMark(state.own))
+    state.own = x.wrote(24, withUnfencedMark(state.own))
   } else {
-    if (x.asked(24, !state.resigning)) {
+    if (x.asked(25, !state.resigning)) {
       x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     }
     leave(x)
   }
 }
 
-/** spec/cluster/remote-executor.mu:131 */
-function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
-  const { state } = x
-  // the result of the recurring operation is unchanged
-  if (!x.asked(25, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(25)
-  state.own = x.wrote(26, withAgentResult(state.own, job, ending, state.fatal))
-  sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
+/** spec/cluster/remote-executor.mu:134 */
+function onPromisesChanged(x: RemoteExecutorWork, { stops }: PromisesChanged): void {
+  const { self, state } = x
+  state.promisedStops = x.wrote(26, stops)
+  if (!x.asked(27, state.tenure !== null)) return x.refuse(27) // the next session begins with a full report
+  const t = state.tenure
+  if (t !== null) {
+    if (!x.asked(28, state.holds)) return x.refuse(28) // the next session begins with a full report
+    x.send(RestartsPromised$({ kind: 'RestartsPromised', session: t, stops }), state.master ?? self)
+  } else {}
 }
 
 /** spec/cluster/remote-executor.mu:139 */
+function onSettleStop(x: RemoteExecutorWork, { session: theirs, job, notice }: SettleStop, peer: NodeId): void {
+  const { state } = x
+  // the command is not from the current session
+  if (!x.asked(29, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(29)
+  x.emit(SettlingOrdered$({ kind: 'SettlingOrdered', job, notice }))
+}
+
+/** spec/cluster/remote-executor.mu:146 */
+function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
+  const { state } = x
+  // the result of the recurring operation is unchanged
+  if (!x.asked(30, job.interval === 0 || mustRecord(state.own, job, ending))) return x.refuse(30)
+  state.own = x.wrote(31, withAgentResult(state.own, job, ending, state.fatal))
+  sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
+}
+
+/** spec/cluster/remote-executor.mu:154 */
 function onResign(x: RemoteExecutorWork): void {
   const { config, state } = x
-  state.resigning = x.wrote(27, true)
-  state.own = x.wrote(28, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+  state.resigning = x.wrote(32, true)
+  state.own = x.wrote(33, withTransientValue(state.own, 'shutdown', booleanValue(true)))
   sendReport(x, ShutdownWanted$({ kind: 'ShutdownWanted' }))
   x.arm(parting, config.parting)
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:146 */
+/** spec/cluster/remote-executor.mu:161 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
-  if (x.asked(29, state.holds || size(activeIn(state.own)) !== 0)) {
+  if (x.asked(34, state.holds || size(activeIn(state.own)) !== 0)) {
     x.arm(parting, config.parting)
   } else {
     escalate(x)
   }
 }
 
-/** spec/cluster/remote-executor.mu:149 */
+/** spec/cluster/remote-executor.mu:164 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
 
-/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:96) */
+/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:100) */
 function sendReport(x: RemoteExecutorWork, report: Account): void {
   const { self, state } = x
   if (!x.asked(0, state.tenure !== null)) return // the next session begins with a full report
@@ -357,13 +402,13 @@ function sendReport(x: RemoteExecutorWork, report: Account): void {
   } else {}
 }
 
-/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:153) */
+/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:168) */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:157 */
+/** spec/cluster/remote-executor.mu:172 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
   x.become(2, 'Dismissed')
@@ -386,36 +431,41 @@ const settings: Settings<RemoteExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 97, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
-  /* 1 */ { kind: 'when', file, line: 97, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
-  /* 2 */ { kind: 'assign', file, line: 158, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 159, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 4 */ { kind: 'assign', file, line: 67, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 5 */ { kind: 'assign', file, line: 73, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
-  /* 6 */ { kind: 'assign', file, line: 76, column: 5, text: 'session := None', field: 'tenure' },
-  /* 7 */ { kind: 'assign', file, line: 77, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 8 */ { kind: 'assign', file, line: 80, column: 5, text: 'currentParent := None', field: 'master' },
-  /* 9 */ { kind: 'assign', file, line: 81, column: 5, text: 'sessionValid := false', field: 'holds' },
-  /* 10 */ { kind: 'when', file, line: 85, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 11 */ { kind: 'when', file, line: 86, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
-  /* 12 */ { kind: 'assign', file, line: 87, column: 5, text: 'session := Some(next)', field: 'tenure' },
-  /* 13 */ { kind: 'assign', file, line: 88, column: 5, text: 'sessionValid := true', field: 'holds' },
-  /* 14 */ { kind: 'assign', file, line: 90, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 15 */ { kind: 'assign', file, line: 91, column: 5, text: 'definitions := defined', field: 'definitions' },
-  /* 16 */ { kind: 'when', file, line: 102, column: 10, text: 'sessionValid and currentParent == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
-  /* 17 */ { kind: 'assign', file, line: 106, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 18 */ { kind: 'assign', file, line: 107, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 19 */ { kind: 'assign', file, line: 116, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 20 */ { kind: 'assign', file, line: 119, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 21 */ { kind: 'assign', file, line: 120, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 22 */ { kind: 'assign', file, line: 121, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 122, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 24 */ { kind: 'if', file, line: 124, column: 12, text: 'not shuttingDown' },
-  /* 25 */ { kind: 'when', file, line: 132, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 26 */ { kind: 'assign', file, line: 133, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
-  /* 27 */ { kind: 'assign', file, line: 140, column: 5, text: 'shuttingDown := true', field: 'resigning' },
-  /* 28 */ { kind: 'assign', file, line: 141, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 29 */ { kind: 'if', file, line: 147, column: 8, text: 'sessionValid or activeIn(own) != []' },
+  /* 0 */ { kind: 'when', file, line: 101, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 1 */ { kind: 'when', file, line: 101, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 2 */ { kind: 'assign', file, line: 173, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 3 */ { kind: 'assign', file, line: 174, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 4 */ { kind: 'assign', file, line: 70, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 76, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
+  /* 6 */ { kind: 'assign', file, line: 79, column: 5, text: 'session := None', field: 'tenure' },
+  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 8 */ { kind: 'assign', file, line: 83, column: 5, text: 'currentParent := None', field: 'master' },
+  /* 9 */ { kind: 'assign', file, line: 84, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 10 */ { kind: 'when', file, line: 88, column: 10, text: 'currentParent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 11 */ { kind: 'when', file, line: 89, column: 10, text: 'isLater(next, session)', reason: 'the request is from an earlier session' },
+  /* 12 */ { kind: 'assign', file, line: 90, column: 5, text: 'session := Some(next)', field: 'tenure' },
+  /* 13 */ { kind: 'assign', file, line: 91, column: 5, text: 'sessionValid := true', field: 'holds' },
+  /* 14 */ { kind: 'assign', file, line: 93, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 15 */ { kind: 'assign', file, line: 94, column: 5, text: 'definitions := defined', field: 'definitions' },
+  /* 16 */ { kind: 'if', file, line: 95, column: 8, text: 'promisedStops != {}' },
+  /* 17 */ { kind: 'when', file, line: 106, column: 10, text: 'sessionValid and currentParent == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
+  /* 18 */ { kind: 'assign', file, line: 110, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 19 */ { kind: 'assign', file, line: 111, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 20 */ { kind: 'assign', file, line: 120, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 21 */ { kind: 'assign', file, line: 123, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 22 */ { kind: 'assign', file, line: 124, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 125, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 24 */ { kind: 'assign', file, line: 126, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 25 */ { kind: 'if', file, line: 128, column: 12, text: 'not shuttingDown' },
+  /* 26 */ { kind: 'assign', file, line: 135, column: 5, text: 'promisedStops := stops', field: 'promisedStops' },
+  /* 27 */ { kind: 'when', file, line: 136, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 28 */ { kind: 'when', file, line: 136, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 29 */ { kind: 'when', file, line: 140, column: 10, text: 'sessionValid and currentParent == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
+  /* 30 */ { kind: 'when', file, line: 147, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 31 */ { kind: 'assign', file, line: 148, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
+  /* 32 */ { kind: 'assign', file, line: 155, column: 5, text: 'shuttingDown := true', field: 'resigning' },
+  /* 33 */ { kind: 'assign', file, line: 156, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 34 */ { kind: 'if', file, line: 162, column: 8, text: 'sessionValid or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
@@ -426,6 +476,7 @@ const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
     { name: 'holds', shape: { kind: 'bool' }, durable: false },
     { name: 'own', shape: OwnShape, durable: false },
     { name: 'fatal', shape: { kind: 'bool' }, durable: false },
+    { name: 'promisedStops', shape: { kind: 'set', of: JobShape }, durable: false },
     { name: 'resigning', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -433,16 +484,24 @@ const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
   draft: (before, write) => produce<RemoteExecutorState, Open<RemoteExecutorState>>(before, write),
 }
 
-/** spec/cluster/remote-executor.mu:32 */
+/** spec/cluster/remote-executor.mu:33 */
 export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, {
-  hears: Inherited | Attached | Detached | Finished | Resign,
-  emits: ShutdownEscalated | Drain | RemoteStarted | Execute | Supplied | Noticed | CancelRecurring | FencedAlive,
-  messages: Enquire | Direct | Render,
+  hears: Inherited | Attached | Detached | PromisesChanged | Finished | Resign,
+  emits: ShutdownEscalated
+    | Drain
+    | RemoteStarted
+    | Execute
+    | Supplied
+    | Noticed
+    | CancelRecurring
+    | FencedAlive
+    | SettlingOrdered,
+  messages: Enquire | Direct | SettleStop | Render | RestartsPromised,
 }> = {
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: 'b7b3b61004a2574c6edf84c8987c710d8a5b2a3b5b27c6c713771ca9383c4e89',
+  hash: 'bed17a487c967b88c945710d99e61c551f894e502fe48183a88859aefbde39c3',
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,
@@ -450,9 +509,9 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
     { kind: 'record', name: 'parting', tag: true, fields: [] },
     { kind: 'record', name: 'escalation', tag: true, fields: [] },
   ],
-  receives: [EnquireShape, DirectShape],
-  hears: [InheritedShape, AttachedShape, DetachedShape, FinishedShape, ResignShape],
-  sends: [RenderShape],
+  receives: [EnquireShape, DirectShape, SettleStopShape],
+  hears: [InheritedShape, AttachedShape, DetachedShape, PromisesChangedShape, FinishedShape, ResignShape],
+  sends: [RenderShape, RestartsPromisedShape],
   emits: [
     ShutdownEscalatedShape,
     DrainShape,
@@ -462,6 +521,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
     NoticedShape,
     CancelRecurringShape,
     FencedAliveShape,
+    SettlingOrderedShape,
   ],
   sites,
   rules,

@@ -62,6 +62,25 @@ export type Direct = Rec & {
 /** To the parent: a report. (spec/cluster/remote-messages.mu:48) */
 export type Render = Rec & { readonly kind: 'Render'; readonly tenure: Tenure; readonly account: Account }
 
+/**
+ * To the parent, before a `WholeState` and at each change: the stops that have announced a restart to an agent that asks for settling
+ * stops (see `cluster/recovery`). `SettleStop` orders one. Releases before 0.6.0 drop both.
+ * (spec/cluster/remote-messages.mu:51)
+ */
+export type RestartsPromised = Rec & {
+  readonly kind: 'RestartsPromised'
+  readonly session: Tenure
+  readonly stops: SortedSet<Job>
+}
+
+/** spec/cluster/remote-messages.mu:52 */
+export type SettleStop = Rec & {
+  readonly kind: 'SettleStop'
+  readonly session: Tenure
+  readonly job: Job
+  readonly notice: Notice
+}
+
 export const TenureShape: RecordShape = {
   kind: 'record',
   name: 'Tenure',
@@ -133,4 +152,22 @@ export const RenderShape: RecordShape = {
   name: 'Render',
   tag: true,
   fields: [{ name: 'tenure', shape: TenureShape }, { name: 'account', shape: AccountShape }],
+}
+
+export const RestartsPromisedShape: RecordShape = {
+  kind: 'record',
+  name: 'RestartsPromised',
+  tag: true,
+  fields: [{ name: 'session', shape: TenureShape }, { name: 'stops', shape: { kind: 'set', of: JobShape } }],
+}
+
+export const SettleStopShape: RecordShape = {
+  kind: 'record',
+  name: 'SettleStop',
+  tag: true,
+  fields: [
+    { name: 'session', shape: TenureShape },
+    { name: 'job', shape: JobShape },
+    { name: 'notice', shape: NoticeShape },
+  ],
 }

@@ -16,6 +16,7 @@ import {
   keysOf,
   mapValues,
   meets,
+  merge,
   pairs,
   put,
   size,
@@ -35,7 +36,7 @@ import {
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
   type Shoot,
@@ -61,6 +62,8 @@ import {
   FallbackBegunShape,
   type FencingNeeded,
   FencingNeededShape,
+  type GraceRenewed,
+  GraceRenewedShape,
   type Planned,
   PlannedShape,
   type Proceed,
@@ -82,7 +85,7 @@ import {
   satellitesOf,
 } from '../cluster/messages.ts'
 import { type Job, JobShape } from '../cluster/outcomes.ts'
-import { type Notice, NoticeShape, recoveryHintsOn } from '../cluster/recovery.ts'
+import { type Notice, NoticeShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
 import {
   type Account,
   type Direct,
@@ -93,6 +96,10 @@ import {
   EnquireShape,
   type Render,
   RenderShape,
+  type RestartsPromised,
+  RestartsPromisedShape,
+  type SettleStop,
+  SettleStopShape,
   type Tenure,
   TenureShape,
 } from '../cluster/remote-messages.ts'
@@ -141,7 +148,7 @@ const { delay, int, min, valueAt } = partialOps(file)
 
 /**
  * Asks the parent's runtime to add the agent's parameters to a command. The answers (`Prepared`) keep the order of the requests.
- * (spec/cluster/remote-nodes.mu:40)
+ * (spec/cluster/remote-nodes.mu:41)
  */
 export type Prepare = Rec & {
   readonly kind: 'Prepare'
@@ -151,7 +158,7 @@ export type Prepare = Rec & {
   readonly notice: Notice | null
 }
 
-/** spec/cluster/remote-nodes.mu:41 */
+/** spec/cluster/remote-nodes.mu:42 */
 export type Prepared = Rec & {
   readonly kind: 'Prepared'
   readonly satellite: NodeId
@@ -161,12 +168,12 @@ export type Prepared = Rec & {
   readonly call: string
 }
 
-/** For the log: the grace period of these satellites has ended. (spec/cluster/remote-nodes.mu:49) */
+/** For the log: the grace period of these satellites has ended. (spec/cluster/remote-nodes.mu:50) */
 export type GraceExpired = Rec & { readonly kind: 'GraceExpired'; readonly satellites: SortedSet<NodeId> }
 
 /**
  * A satellite's current session: its parent, the session's serial number, and whether its whole state has been delivered.
- * (spec/cluster/remote-nodes.mu:52)
+ * (spec/cluster/remote-nodes.mu:53)
  */
 export type Liaison = Rec & { readonly parent: NodeId; readonly serial: number; readonly reported: boolean }
 
@@ -226,8 +233,9 @@ const GraceExpired$ = maker<GraceExpired>('kind', 'satellites')
 const RebootOver$ = maker<CibWord>('kind', 'node')
 const GoesOn$ = maker<CibWord>('kind', 'ring')
 const GivesUp$ = maker<CibWord>('kind', 'ring', 'satellites')
-const Dismiss$ = maker<Directive>('kind')
 const Tenure$ = maker<Tenure>('ring', 'serial')
+const SettleStop$ = maker<SettleStop>('kind', 'session', 'job', 'notice')
+const Dismiss$ = maker<Directive>('kind')
 const Prepare$ = maker<Prepare>('kind', 'satellite', 'tenure', 'directive', 'notice')
 const Direct$ = maker<Direct>('kind', 'tenure', 'directive', 'notice', 'call')
 const Connects$ = maker<CibWord>('kind', 'ring', 'gained', 'broken')
@@ -319,6 +327,8 @@ export interface RemoteNodesState {
   readonly announcing: boolean
   /** The current transition's recovery hints for the stops on each connected satellite. */
   readonly notices: SortedMap<NodeId, SortedMap<Job, Notice>>
+  /** For each satellite of this parent, the stops whose agents wait for a restart or a settling stop. */
+  readonly promises: SortedMap<NodeId, SortedSet<Job>>
   /** Satellites that reconnected while this node was fencing them, and that the device then switched off. */
   readonly switchedOff: SortedSet<NodeId>
   /**
@@ -384,6 +394,7 @@ function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
     broken: emptySet<NodeId>(),
     announcing: false,
     notices: emptyMap<NodeId, SortedMap<Job, Notice>>(),
+    promises: emptyMap<NodeId, SortedSet<Job>>(),
     switchedOff: emptySet<NodeId>(),
     graceSkipped: emptySet<NodeId>(),
     beingFenced: emptySet<NodeId>(),
@@ -426,6 +437,7 @@ function copy(state: RemoteNodesState): Open<RemoteNodesState> {
     broken: state.broken,
     announcing: state.announcing,
     notices: state.notices,
+    promises: state.promises,
     switchedOff: state.switchedOff,
     graceSkipped: state.graceSkipped,
     beingFenced: state.beingFenced,
@@ -507,6 +519,10 @@ function settle(state: Open<RemoteNodesState>, first: RemoteNodesState): boolean
     state.notices = first.notices
     settled = true
   }
+  if (phase !== 'Tracking' && !same(state.promises, first.promises)) {
+    state.promises = first.promises
+    settled = true
+  }
   if (phase !== 'Tracking' && !same(state.switchedOff, first.switchedOff)) {
     state.switchedOff = first.switchedOff
     settled = true
@@ -545,6 +561,10 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
       .with('Tracking', () => (x, { body }) => onAnnouncedInTracking(x, body as Announced))
       .exhaustive())
     .with('Expecting', () => (x, { body }) => onExpecting(x, body as Expecting))
+    .with('GraceRenewed', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
+      .with('Tracking', () => (x, { body }) => onGraceRenewed(x, body as GraceRenewed))
+      .with('Dormant', () => ignoring('the CIB has no satellites'))
+      .exhaustive())
     .with('Linked', () => (x, { body }) => onLinked(x, body as Linked))
     .with('Unlinked', () => (x, { body }) => onUnlinked(x, body as Unlinked))
     .with('Render', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
@@ -577,6 +597,10 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
       .with('Tracking', () => (x, { body }) => onPlanned(x, body as Planned))
       .with('Dormant', () => ignoring('the CIB has no satellites'))
       .exhaustive())
+    .with('RestartsPromised', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
+      .with('Tracking', () => (x, { body, from }) => onRestartsPromised(x, body as RestartsPromised, from))
+      .with('Dormant', () => ignoring('the next session begins with a full report'))
+      .exhaustive())
     .with('FallbackBegun', () => x => onFallbackBegun(x))
     .with('Directed', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => (x, { body }) => onDirected(x, body as Directed))
@@ -586,7 +610,7 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:138 */
+/** spec/cluster/remote-nodes.mu:141 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
   if (!x.asked(55, stored !== null)) return x.refuse(55) // no configuration is stored yet
@@ -595,7 +619,7 @@ function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:142 */
+/** spec/cluster/remote-nodes.mu:145 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
   state.defined = x.wrote(57, stored.current.defined)
@@ -605,25 +629,25 @@ function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   state.revised = x.wrote(60, true)
 }
 
-/** spec/cluster/remote-nodes.mu:148 */
+/** spec/cluster/remote-nodes.mu:151 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
   state.vetted = x.wrote(61, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:152 */
+/** spec/cluster/remote-nodes.mu:155 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:153 */
+/** spec/cluster/remote-nodes.mu:156 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
   state.current = x.wrote(62, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:170 */
+/** spec/cluster/remote-nodes.mu:173 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // the CIB has no satellites, or the ring has ended
@@ -641,7 +665,7 @@ function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:178 */
+/** spec/cluster/remote-nodes.mu:181 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -680,7 +704,7 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: An
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:189 */
+/** spec/cluster/remote-nodes.mu:192 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
   if (x.asked(75, state.phase === 'Dormant')) {
@@ -712,88 +736,100 @@ function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, re
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:214 */
+/** spec/cluster/remote-nodes.mu:215 */
+function onGraceRenewed(x: RemoteNodesWork, { satellites }: GraceRenewed): void {
+  const { state } = x
+  const before2 = state.overdue
+  if (before2 !== null) {
+    state.overdue = x.wrote(87, without(before2, satellites))
+  } else {}
+  state.awaited = x.wrote(88, union(state.awaited, intersect(satellites, state.listed)))
+  state.timed = x.wrote(89, emptySet<NodeId>())
+  review(x)
+}
+
+/** spec/cluster/remote-nodes.mu:225 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
-  state.linked = x.wrote(87, union(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(88, state.phase === 'Tracking')) return x.refuse(88) // the connection is announced on the next ring
-  state.gained = x.wrote(89, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(90, union(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(91, state.phase === 'Tracking')) return x.refuse(91) // the connection is announced on the next ring
+  state.gained = x.wrote(92, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:220 */
+/** spec/cluster/remote-nodes.mu:231 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
-  state.linked = x.wrote(90, without(state.linked, setOf<NodeId>([satellite])))
+  state.linked = x.wrote(93, without(state.linked, setOf<NodeId>([satellite])))
   // the next ring is only informed of open connections
-  if (!x.asked(91, state.phase === 'Tracking')) return x.refuse(91)
-  state.gained = x.wrote(92, without(state.gained, setOf<NodeId>([satellite])))
-  state.broken = x.wrote(93, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
+  if (!x.asked(94, state.phase === 'Tracking')) return x.refuse(94)
+  state.gained = x.wrote(95, without(state.gained, setOf<NodeId>([satellite])))
+  state.broken = x.wrote(96, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:236 */
+/** spec/cluster/remote-nodes.mu:247 */
 function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
   // the report is from an earlier session
-  if (!x.asked(94, isCurrentSession(x, satellite, session, self))) return x.refuse(94)
+  if (!x.asked(97, isCurrentSession(x, satellite, session, self))) return x.refuse(97)
   x.emit(Announce$({
     kind: 'Announce',
     word: Relays$({ kind: 'Relays', satellite, tenure: session, account: report }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:255 */
+/** spec/cluster/remote-nodes.mu:266 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Connects') {
       const { ring, gained: opened, broken: closed } = msg
-      if (x.asked(95, same(ring, state.current))) {
+      if (x.asked(98, same(ring, state.current))) {
         connect(x, from2, intersect(opened, state.listed), closed)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite, tenure: session, account: report } = msg
-      if (x.asked(96, isCurrentSession(x, satellite, session, from2))) {
+      if (x.asked(99, isCurrentSession(x, satellite, session, from2))) {
         deliverReport(x, satellite, report)
         break matched
       }
     }
     if (msg.kind === 'Noted') {
       const { ring: ring2 } = msg
-      if (x.asked(97, same(ring2, state.current))) {
-        state.silent = x.wrote(98, without(state.silent, setOf<NodeId>([from2])))
-        state.capable = x.wrote(99, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(100, size(state.silent) === 0)) {
-          state.noting = x.wrote(101, emptySet<NodeId>())
+      if (x.asked(100, same(ring2, state.current))) {
+        state.silent = x.wrote(101, without(state.silent, setOf<NodeId>([from2])))
+        state.capable = x.wrote(102, union(state.capable, setOf<NodeId>([from2])))
+        if (x.asked(103, size(state.silent) === 0)) {
+          state.noting = x.wrote(104, emptySet<NodeId>())
         }
         break matched
       }
     }
     if (msg.kind === 'GoesOn') {
       const { ring: ring3 } = msg
-      if (x.asked(102, same(ring3, state.current) && state.lulling)) {
-        state.lulling = x.wrote(103, false)
-        state.excused = x.wrote(104, state.awaited)
+      if (x.asked(105, same(ring3, state.current) && state.lulling)) {
+        state.lulling = x.wrote(106, false)
+        state.excused = x.wrote(107, state.awaited)
         break matched
       }
     }
     if (msg.kind === 'GivesUp') {
       const { ring: ring4, satellites } = msg
-      if (x.asked(105, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
+      if (x.asked(108, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
         x.emit(GraceExpired$({ kind: 'GraceExpired', satellites: intersect(satellites, state.timed) }))
-        state.overdue = x.wrote(106, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
-        state.awaited = x.wrote(107, without(state.awaited, intersect(satellites, state.timed)))
+        state.overdue = x.wrote(109, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
+        state.awaited = x.wrote(110, without(state.awaited, intersect(satellites, state.timed)))
         break matched
       }
     }
     if (msg.kind === 'RebootOver') {
       const { node } = msg
-      if (x.asked(108, has(state.listed, node))) {
+      if (x.asked(111, has(state.listed, node))) {
         endCall(x, from2, node)
-        if (x.asked(109, !isHeld(x, node))) {
+        if (x.asked(112, !isHeld(x, node))) {
           admit(x, setOf<NodeId>([node]))
         }
         break matched
@@ -801,7 +837,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
     }
     if (msg.kind === 'Fenced') {
       const { node: node2, done: done2 } = msg
-      if (x.asked(110, !done2 && has(state.turnedAway, node2))) {
+      if (x.asked(113, !done2 && has(state.turnedAway, node2))) {
         admit(x, setOf<NodeId>([node2]))
         break matched
       }
@@ -817,7 +853,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
 /**
  * A satellite that returns while it is being fenced is not used before the device has answered. The call would otherwise reboot it
  * under its new resources, and could not count as its fencing. `RemoteFencedOnce` (cluster/models/remote-fencing) checks that.
- * (spec/cluster/remote-nodes.mu:374)
+ * (spec/cluster/remote-nodes.mu:385)
  */
 function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void {
   const { state } = x
@@ -825,7 +861,7 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
     pairs(keepKeys(requests, state.listed)).filter(([n, request]) => request.action !== 'on').map(([n, request]) => n),
   )
   state.beingFenced = x.wrote(
-    111,
+    114,
     union(
       state.beingFenced,
       without(
@@ -835,99 +871,123 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
     ),
   )
   admit(x, without(state.requested, now))
-  state.requested = x.wrote(112, now)
+  state.requested = x.wrote(115, now)
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:381 */
+/** spec/cluster/remote-nodes.mu:392 */
 function onShoot(x: RemoteNodesWork, { node, action }: Shoot): void {
   const { state } = x
-  if (x.asked(113, among<string>(action, 'reboot', 'off'))) {
-    state.calling = x.wrote(114, union(state.calling, setOf<NodeId>([node])))
+  if (x.asked(116, among<string>(action, 'reboot', 'off'))) {
+    state.calling = x.wrote(117, union(state.calling, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster/remote-nodes.mu:384 */
+/** spec/cluster/remote-nodes.mu:395 */
 function onShot(x: RemoteNodesWork, { node }: Shot): void {
   const { state } = x
-  if (x.asked(115, has(state.reportedCalls, node))) {
+  if (x.asked(118, has(state.reportedCalls, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.calling = x.wrote(116, without(state.calling, setOf<NodeId>([node])))
-  state.reportedCalls = x.wrote(117, without(state.reportedCalls, setOf<NodeId>([node])))
+  state.calling = x.wrote(119, without(state.calling, setOf<NodeId>([node])))
+  state.reportedCalls = x.wrote(120, without(state.reportedCalls, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/remote-nodes.mu:401 */
+/** spec/cluster/remote-nodes.mu:412 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
-  if (!x.asked(118, has(state.listed, node))) return x.refuse(118) // the node is not a satellite
+  if (!x.asked(121, has(state.listed, node))) return x.refuse(121) // the node is not a satellite
   // this time the satellite gets its grace period
-  if (!x.asked(119, !has(state.graceSkipped, node))) return x.refuse(119)
-  state.switchedOff = x.wrote(120, union(state.switchedOff, setOf<NodeId>([node])))
+  if (!x.asked(122, !has(state.graceSkipped, node))) return x.refuse(122)
+  state.switchedOff = x.wrote(123, union(state.switchedOff, setOf<NodeId>([node])))
   x.arm(suspicion, 30000)
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:409 */
+/** spec/cluster/remote-nodes.mu:420 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
-  state.switchedOff = x.wrote(121, emptySet<NodeId>())
-  state.graceSkipped = x.wrote(122, emptySet<NodeId>())
+  state.switchedOff = x.wrote(124, emptySet<NodeId>())
+  state.graceSkipped = x.wrote(125, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:425 */
+/** spec/cluster/remote-nodes.mu:436 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(123, self === min(state.peers, '426:18'))) return x.refuse(123)
+  if (!x.asked(126, self === min(state.peers, '437:18'))) return x.refuse(126)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:430 */
+/** spec/cluster/remote-nodes.mu:441 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(124, self === min(state.peers, '431:18'))) return x.refuse(124)
+  if (!x.asked(127, self === min(state.peers, '442:18'))) return x.refuse(127)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:438 */
+/** spec/cluster/remote-nodes.mu:449 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
-  state.notices = x.wrote(125, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
+  state.notices = x.wrote(128, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
+  for (const [s, h2] of pairs(keepKeys(cluster.hosts, keysOf(state.promises)))) {
+    if (x.asked(129, isParentOf(x, s) && valueAt(state.liaisons, s, '452:28').reported)) {
+      const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, s, '453:60').serial })
+      for (const [job, notice] of pairs(settlingStopsDue(transition, h2, valueAt(state.promises, s, '454:60')))) {
+        x.send(SettleStop$({ kind: 'SettleStop', session, job, notice }), s)
+      }
+    }
+  }
 }
 
-/** spec/cluster/remote-nodes.mu:442 */
+/**
+ * This message precedes the result of the stop, and so any transition that could abandon the restart.
+ * (spec/cluster/remote-nodes.mu:462)
+ */
+function onRestartsPromised(x: RemoteNodesWork, { session, stops }: RestartsPromised, satellite: NodeId): void {
+  const { self, state } = x
+  // the report is from an earlier session
+  if (!x.asked(130, isCurrentSession(x, satellite, session, self))) return x.refuse(130)
+  state.promises = x.wrote(
+    131,
+    size(stops) === 0
+      ? dropKeys(state.promises, setOf<NodeId>([satellite]))
+      : merge(state.promises, mapOf<NodeId, SortedSet<Job>>([[satellite, stops]])),
+  )
+}
+
+/** spec/cluster/remote-nodes.mu:468 */
 function onFallbackBegun(x: RemoteNodesWork): void {
   const { state } = x
-  state.notices = x.wrote(126, emptyMap<NodeId, SortedMap<Job, Notice>>())
+  state.notices = x.wrote(132, emptyMap<NodeId, SortedMap<Job, Notice>>())
 }
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:445)
+ * (spec/cluster/remote-nodes.mu:471)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(127, isParentOf(x, node) && valueAt(state.liaisons, node, '448:29').reported && !spared)) {
+  if (x.asked(133, isParentOf(x, node) && valueAt(state.liaisons, node, '474:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '453:58').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '479:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
-  if (!x.asked(128, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(128) // the session continues
-  state.liaisons = x.wrote(129, dropKeys(state.liaisons, setOf<NodeId>([node])))
-  state.gained = x.wrote(130, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
-  state.awaited = x.wrote(131, without(state.awaited, setOf<NodeId>([node])))
+  if (!x.asked(134, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(134) // the session continues
+  state.liaisons = x.wrote(135, dropKeys(state.liaisons, setOf<NodeId>([node])))
+  state.gained = x.wrote(136, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
+  state.awaited = x.wrote(137, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:464 */
+/** spec/cluster/remote-nodes.mu:490 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -936,7 +996,7 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive,
   )
 }
 
-/** spec/cluster/remote-nodes.mu:157 */
+/** spec/cluster/remote-nodes.mu:160 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -951,7 +1011,7 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:228) */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:239) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // nothing has changed, or an announcement is in flight
@@ -967,16 +1027,16 @@ function announce(x: RemoteNodesWork): void {
 
 /**
  * Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
- * (`opened`). (spec/cluster/remote-nodes.mu:288)
+ * (`opened`). (spec/cluster/remote-nodes.mu:299)
  */
 function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(closed, keysOf(state.liaisons)).items) {
-    if (x.asked(11, valueAt(state.liaisons, s, '290:10').parent === parent)) {
+    if (x.asked(11, valueAt(state.liaisons, s, '301:10').parent === parent)) {
       endSession(x, s)
     }
   }
-  state.serial = x.wrote(12, int(state.serial + 1, '292:15'))
+  state.serial = x.wrote(12, int(state.serial + 1, '303:15'))
   for (const s2 of opened.items) {
     if (x.asked(13, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
@@ -996,17 +1056,17 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:304) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:315) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(18, valueAt(state.liaisons, satellite, '305:10').reported)) return // the satellite had not reported
+  if (!x.asked(18, valueAt(state.liaisons, satellite, '316:10').reported)) return // the satellite had not reported
   state.awaited = x.wrote(19, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
  * Ends a session. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:310)
+ * (spec/cluster/remote-nodes.mu:321)
  */
 function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
@@ -1015,7 +1075,7 @@ function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(21, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:317) */
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:328) */
 function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
@@ -1027,10 +1087,10 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
     }
     if (report.kind === 'WholeState') {
       const { own } = report
-      if (x.asked(24, !valueAt(state.liaisons, satellite, '320:33').reported)) {
+      if (x.asked(24, !valueAt(state.liaisons, satellite, '331:33').reported)) {
         state.liaisons = x.wrote(
           25,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '321:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '332:9'), { reported: true })),
         )
         state.unnoted = x.wrote(26, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(27, without(state.awaited, setOf<NodeId>([satellite])))
@@ -1039,7 +1099,7 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
           state.excused = x.wrote(30, emptySet<NodeId>())
         }
         if (x.asked(31, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '328:33'))
+          x.arm(patience, delay(state.grace, '339:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -1047,13 +1107,13 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
     }
     if (report.kind === 'JobResult') {
       const { job, ending } = report
-      if (x.asked(32, valueAt(state.liaisons, satellite, '331:36').reported)) {
+      if (x.asked(32, valueAt(state.liaisons, satellite, '342:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
-      if (x.asked(33, valueAt(state.liaisons, satellite, '336:28').reported)) {
+      if (x.asked(33, valueAt(state.liaisons, satellite, '347:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -1067,7 +1127,7 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
 
 /**
  * Starts a round of `StoredAck`. That message waits for the save of `seen` (see `savedBefore` in `cluster/stacks`).
- * (spec/cluster/remote-nodes.mu:342)
+ * (spec/cluster/remote-nodes.mu:353)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
@@ -1081,7 +1141,7 @@ function beginRound(x: RemoteNodesWork): void {
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:353)
+ * outstanding. (spec/cluster/remote-nodes.mu:364)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
@@ -1095,7 +1155,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(41, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(42, state.awaited)
-    x.arm(patience, delay(state.grace, '360:7'))
+    x.arm(patience, delay(state.grace, '371:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -1113,19 +1173,19 @@ function review(x: RemoteNodesWork): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:389 */
+/** spec/cluster/remote-nodes.mu:400 */
 function endCall(x: RemoteNodesWork, fencer: NodeId, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(48, has(state.earlierCalls, fencer))) return // the member has reported no call
   state.earlierCalls = x.wrote(
     49,
-    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '391:29'), setOf<NodeId>([satellite]))),
+    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '402:29'), setOf<NodeId>([satellite]))),
   )
 }
 
 /**
  * Accepts these satellites again, and starts a new session for each one whose report was not accepted.
- * (spec/cluster/remote-nodes.mu:395)
+ * (spec/cluster/remote-nodes.mu:406)
  */
 function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
@@ -1138,7 +1198,7 @@ function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:416)
+ * once. (spec/cluster/remote-nodes.mu:427)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
@@ -1150,19 +1210,19 @@ function skipGrace(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:243) */
+/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:254) */
 function isCurrentSession({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:251 */
+/** spec/cluster/remote-nodes.mu:262 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '251:80').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '262:80').parent === self
 }
 
-/** spec/cluster/remote-nodes.mu:393 */
+/** spec/cluster/remote-nodes.mu:404 */
 function isHeld({ state }: RemoteNodesReading, satellite: NodeId): boolean {
   return has(state.beingFenced, satellite) || state.earlierCalls.values.some(calls => has(calls, satellite))
 }
@@ -1174,138 +1234,144 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 158, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 159, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 160, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 161, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 162, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'assign', file, line: 163, column: 5, text: 'reportedCalls := {}', field: 'reportedCalls' },
-  /* 6 */ { kind: 'assign', file, line: 164, column: 5, text: 'earlierCalls := {}', field: 'earlierCalls' },
-  /* 7 */ { kind: 'when', file, line: 229, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
-  /* 8 */ { kind: 'assign', file, line: 231, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 9 */ { kind: 'assign', file, line: 232, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 10 */ { kind: 'assign', file, line: 233, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 11 */ { kind: 'if', file, line: 290, column: 10, text: 'remoteSessions[s].parent == parent' },
-  /* 12 */ { kind: 'assign', file, line: 292, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 13 */ { kind: 'if', file, line: 294, column: 10, text: 's in keys(remoteSessions)' },
-  /* 14 */ { kind: 'assign', file, line: 295, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 15 */ { kind: 'when', file, line: 297, column: 10, text: 'parent == self', reason: 'another node is the parent' },
-  /* 16 */ { kind: 'assign', file, line: 298, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 17 */ { kind: 'assign', file, line: 299, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
-  /* 18 */ { kind: 'when', file, line: 305, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
-  /* 19 */ { kind: 'assign', file, line: 306, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 20 */ { kind: 'assign', file, line: 312, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
-  /* 21 */ { kind: 'assign', file, line: 313, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 22 */ { kind: 'where', file, line: 319, column: 27, text: 'isHeld(satellite)' },
-  /* 23 */ { kind: 'assign', file, line: 319, column: 48, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
-  /* 24 */ { kind: 'where', file, line: 320, column: 29, text: 'not remoteSessions[satellite].reported' },
-  /* 25 */ { kind: 'assign', file, line: 321, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
-  /* 26 */ { kind: 'assign', file, line: 322, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
-  /* 27 */ { kind: 'assign', file, line: 323, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 28 */ { kind: 'assign', file, line: 324, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 29 */ { kind: 'if', file, line: 326, column: 12, text: 'satellite in excused' },
-  /* 30 */ { kind: 'assign', file, line: 326, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 31 */ { kind: 'if', file, line: 328, column: 12, text: 'satellite in timed' },
-  /* 32 */ { kind: 'where', file, line: 331, column: 36, text: 'remoteSessions[satellite].reported' },
-  /* 33 */ { kind: 'where', file, line: 336, column: 28, text: 'remoteSessions[satellite].reported' },
-  /* 34 */ { kind: 'assign', file, line: 343, column: 5, text: 'storing := unstored', field: 'noting' },
-  /* 35 */ { kind: 'assign', file, line: 344, column: 5, text: 'unstored := {}', field: 'unnoted' },
-  /* 36 */ { kind: 'assign', file, line: 345, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 37 */ { kind: 'assign', file, line: 346, column: 5, text: 'revised := false', field: 'revised' },
-  /* 38 */ { kind: 'if', file, line: 355, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
-  /* 39 */ { kind: 'assign', file, line: 356, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 40 */ { kind: 'if', file, line: 357, column: 8, text: 'timed == {}' },
-  /* 41 */ { kind: 'if', file, line: 358, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 42 */ { kind: 'assign', file, line: 359, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 43 */ { kind: 'assign', file, line: 364, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 44 */ { kind: 'if', file, line: 366, column: 8, text: 'excusable and not resumePending' },
-  /* 45 */ { kind: 'if', file, line: 367, column: 8, text: 'resumePending and not excusable' },
-  /* 46 */ { kind: 'assign', file, line: 368, column: 5, text: 'resumePending := excusable', field: 'lulling' },
-  /* 47 */ { kind: 'if', file, line: 369, column: 8, text: 'silent == {} and missing == excused' },
-  /* 48 */ { kind: 'when', file, line: 390, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
-  /* 49 */ { kind: 'assign', file, line: 391, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
-  /* 50 */ { kind: 'assign', file, line: 396, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
-  /* 51 */ { kind: 'assign', file, line: 398, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
-  /* 52 */ { kind: 'when', file, line: 418, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 53 */ { kind: 'assign', file, line: 419, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 54 */ { kind: 'assign', file, line: 420, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
-  /* 55 */ { kind: 'when', file, line: 139, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
-  /* 56 */ { kind: 'assign', file, line: 140, column: 5, text: 'defined := s.current.defined', field: 'defined' },
-  /* 57 */ { kind: 'assign', file, line: 143, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 58 */ { kind: 'assign', file, line: 144, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 59 */ { kind: 'when', file, line: 145, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
-  /* 60 */ { kind: 'assign', file, line: 146, column: 5, text: 'revised := true', field: 'revised' },
-  /* 61 */ { kind: 'assign', file, line: 148, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 62 */ { kind: 'assign', file, line: 155, column: 5, text: 'current := ring', field: 'current' },
-  /* 63 */ { kind: 'when', file, line: 171, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
-  /* 64 */ { kind: 'assign', file, line: 172, column: 5, text: 'reportedCalls := calling & satellitesOf(cluster)', field: 'reportedCalls' },
-  /* 65 */ { kind: 'if', file, line: 173, column: 8, text: 'reportedCalls != {}' },
-  /* 66 */ { kind: 'where', file, line: 179, column: 45, text: 'its == current' },
-  /* 67 */ { kind: 'assign', file, line: 179, column: 62, text: 'earlierCalls[from] := calls', field: 'earlierCalls' },
-  /* 68 */ { kind: 'when', file, line: 181, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 69 */ { kind: 'when', file, line: 181, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 70 */ { kind: 'assign', file, line: 183, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 71 */ { kind: 'if', file, line: 184, column: 8, text: 'satellites != None' },
-  /* 72 */ { kind: 'assign', file, line: 184, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 73 */ { kind: 'assign', file, line: 185, column: 5, text: 'capable := capable + { from }', field: 'capable' },
-  /* 74 */ { kind: 'if', file, line: 186, column: 8, text: 'capable == peers' },
-  /* 75 */ { kind: 'if', file, line: 190, column: 8, text: 'phase == Dormant' },
-  /* 76 */ { kind: 'assign', file, line: 191, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 77 */ { kind: 'assign', file, line: 192, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 78 */ { kind: 'assign', file, line: 193, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 79 */ { kind: 'if', file, line: 196, column: 10, text: 'capable != peers' },
-  /* 80 */ { kind: 'assign', file, line: 199, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 81 */ { kind: 'assign', file, line: 200, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 82 */ { kind: 'assign', file, line: 201, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 83 */ { kind: 'if', file, line: 202, column: 8, text: 'acts or overdue != None' },
-  /* 84 */ { kind: 'assign', file, line: 202, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 85 */ { kind: 'assign', file, line: 207, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 86 */ { kind: 'assign', file, line: 208, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 87 */ { kind: 'assign', file, line: 215, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 88 */ { kind: 'when', file, line: 216, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
-  /* 89 */ { kind: 'assign', file, line: 217, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 90 */ { kind: 'assign', file, line: 221, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 91 */ { kind: 'when', file, line: 222, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
-  /* 92 */ { kind: 'assign', file, line: 223, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 93 */ { kind: 'assign', file, line: 224, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 94 */ { kind: 'when', file, line: 237, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 95 */ { kind: 'where', file, line: 257, column: 53, text: 'ring == current' },
-  /* 96 */ { kind: 'where', file, line: 258, column: 55, text: 'isCurrentSession(satellite, session, from)' },
-  /* 97 */ { kind: 'where', file, line: 262, column: 29, text: 'ring == current' },
-  /* 98 */ { kind: 'assign', file, line: 263, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 99 */ { kind: 'assign', file, line: 264, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 100 */ { kind: 'if', file, line: 265, column: 12, text: 'silent == {}' },
-  /* 101 */ { kind: 'assign', file, line: 265, column: 27, text: 'storing := {}', field: 'noting' },
-  /* 102 */ { kind: 'where', file, line: 267, column: 43, text: 'ring == current and resumePending' },
-  /* 103 */ { kind: 'assign', file, line: 268, column: 9, text: 'resumePending := false', field: 'lulling' },
-  /* 104 */ { kind: 'assign', file, line: 269, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 105 */ { kind: 'where', file, line: 271, column: 47, text: 'ring == current and acts and satellites meets timed' },
-  /* 106 */ { kind: 'assign', file, line: 273, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 107 */ { kind: 'assign', file, line: 274, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 108 */ { kind: 'where', file, line: 276, column: 30, text: 'node in listed' },
-  /* 109 */ { kind: 'if', file, line: 278, column: 12, text: 'not isHeld(node)' },
-  /* 110 */ { kind: 'where', file, line: 280, column: 35, text: 'not done and node in turnedAway' },
-  /* 111 */ { kind: 'assign', file, line: 376, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
-  /* 112 */ { kind: 'assign', file, line: 378, column: 5, text: 'requested := now', field: 'requested' },
-  /* 113 */ { kind: 'if', file, line: 382, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 114 */ { kind: 'assign', file, line: 382, column: 40, text: 'calling := calling + { node }', field: 'calling' },
-  /* 115 */ { kind: 'if', file, line: 385, column: 8, text: 'node in reportedCalls' },
-  /* 116 */ { kind: 'assign', file, line: 386, column: 5, text: 'calling := calling - { node }', field: 'calling' },
-  /* 117 */ { kind: 'assign', file, line: 387, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
-  /* 118 */ { kind: 'when', file, line: 402, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 119 */ { kind: 'when', file, line: 403, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
-  /* 120 */ { kind: 'assign', file, line: 404, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 121 */ { kind: 'assign', file, line: 410, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 122 */ { kind: 'assign', file, line: 411, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
-  /* 123 */ { kind: 'when', file, line: 426, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 124 */ { kind: 'when', file, line: 431, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 125 */ { kind: 'assign', file, line: 439, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 126 */ { kind: 'assign', file, line: 442, column: 22, text: 'notices := {}', field: 'notices' },
-  /* 127 */ { kind: 'if', file, line: 448, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 128 */ { kind: 'when', file, line: 456, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 129 */ { kind: 'assign', file, line: 457, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 130 */ { kind: 'assign', file, line: 458, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 131 */ { kind: 'assign', file, line: 459, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 161, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 162, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 163, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 164, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 165, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'assign', file, line: 166, column: 5, text: 'reportedCalls := {}', field: 'reportedCalls' },
+  /* 6 */ { kind: 'assign', file, line: 167, column: 5, text: 'earlierCalls := {}', field: 'earlierCalls' },
+  /* 7 */ { kind: 'when', file, line: 240, column: 10, text: 'not announcing and gained + broken != {}', reason: 'nothing has changed, or an announcement is in flight' },
+  /* 8 */ { kind: 'assign', file, line: 242, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 9 */ { kind: 'assign', file, line: 243, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 10 */ { kind: 'assign', file, line: 244, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 11 */ { kind: 'if', file, line: 301, column: 10, text: 'remoteSessions[s].parent == parent' },
+  /* 12 */ { kind: 'assign', file, line: 303, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 13 */ { kind: 'if', file, line: 305, column: 10, text: 's in keys(remoteSessions)' },
+  /* 14 */ { kind: 'assign', file, line: 306, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 15 */ { kind: 'when', file, line: 308, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 16 */ { kind: 'assign', file, line: 309, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 17 */ { kind: 'assign', file, line: 310, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 18 */ { kind: 'when', file, line: 316, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
+  /* 19 */ { kind: 'assign', file, line: 317, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 20 */ { kind: 'assign', file, line: 323, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
+  /* 21 */ { kind: 'assign', file, line: 324, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 22 */ { kind: 'where', file, line: 330, column: 27, text: 'isHeld(satellite)' },
+  /* 23 */ { kind: 'assign', file, line: 330, column: 48, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
+  /* 24 */ { kind: 'where', file, line: 331, column: 29, text: 'not remoteSessions[satellite].reported' },
+  /* 25 */ { kind: 'assign', file, line: 332, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
+  /* 26 */ { kind: 'assign', file, line: 333, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
+  /* 27 */ { kind: 'assign', file, line: 334, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 28 */ { kind: 'assign', file, line: 335, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 29 */ { kind: 'if', file, line: 337, column: 12, text: 'satellite in excused' },
+  /* 30 */ { kind: 'assign', file, line: 337, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 31 */ { kind: 'if', file, line: 339, column: 12, text: 'satellite in timed' },
+  /* 32 */ { kind: 'where', file, line: 342, column: 36, text: 'remoteSessions[satellite].reported' },
+  /* 33 */ { kind: 'where', file, line: 347, column: 28, text: 'remoteSessions[satellite].reported' },
+  /* 34 */ { kind: 'assign', file, line: 354, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 35 */ { kind: 'assign', file, line: 355, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 36 */ { kind: 'assign', file, line: 356, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 37 */ { kind: 'assign', file, line: 357, column: 5, text: 'revised := false', field: 'revised' },
+  /* 38 */ { kind: 'if', file, line: 366, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 39 */ { kind: 'assign', file, line: 367, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 40 */ { kind: 'if', file, line: 368, column: 8, text: 'timed == {}' },
+  /* 41 */ { kind: 'if', file, line: 369, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 42 */ { kind: 'assign', file, line: 370, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 43 */ { kind: 'assign', file, line: 375, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 44 */ { kind: 'if', file, line: 377, column: 8, text: 'excusable and not resumePending' },
+  /* 45 */ { kind: 'if', file, line: 378, column: 8, text: 'resumePending and not excusable' },
+  /* 46 */ { kind: 'assign', file, line: 379, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 47 */ { kind: 'if', file, line: 380, column: 8, text: 'silent == {} and missing == excused' },
+  /* 48 */ { kind: 'when', file, line: 401, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
+  /* 49 */ { kind: 'assign', file, line: 402, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
+  /* 50 */ { kind: 'assign', file, line: 407, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
+  /* 51 */ { kind: 'assign', file, line: 409, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
+  /* 52 */ { kind: 'when', file, line: 429, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 53 */ { kind: 'assign', file, line: 430, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 54 */ { kind: 'assign', file, line: 431, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
+  /* 55 */ { kind: 'when', file, line: 142, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
+  /* 56 */ { kind: 'assign', file, line: 143, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 57 */ { kind: 'assign', file, line: 146, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 58 */ { kind: 'assign', file, line: 147, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 59 */ { kind: 'when', file, line: 148, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
+  /* 60 */ { kind: 'assign', file, line: 149, column: 5, text: 'revised := true', field: 'revised' },
+  /* 61 */ { kind: 'assign', file, line: 151, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 62 */ { kind: 'assign', file, line: 158, column: 5, text: 'current := ring', field: 'current' },
+  /* 63 */ { kind: 'when', file, line: 174, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
+  /* 64 */ { kind: 'assign', file, line: 175, column: 5, text: 'reportedCalls := calling & satellitesOf(cluster)', field: 'reportedCalls' },
+  /* 65 */ { kind: 'if', file, line: 176, column: 8, text: 'reportedCalls != {}' },
+  /* 66 */ { kind: 'where', file, line: 182, column: 45, text: 'its == current' },
+  /* 67 */ { kind: 'assign', file, line: 182, column: 62, text: 'earlierCalls[from] := calls', field: 'earlierCalls' },
+  /* 68 */ { kind: 'when', file, line: 184, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 69 */ { kind: 'when', file, line: 184, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 70 */ { kind: 'assign', file, line: 186, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 71 */ { kind: 'if', file, line: 187, column: 8, text: 'satellites != None' },
+  /* 72 */ { kind: 'assign', file, line: 187, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 73 */ { kind: 'assign', file, line: 188, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 74 */ { kind: 'if', file, line: 189, column: 8, text: 'capable == peers' },
+  /* 75 */ { kind: 'if', file, line: 193, column: 8, text: 'phase == Dormant' },
+  /* 76 */ { kind: 'assign', file, line: 194, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 77 */ { kind: 'assign', file, line: 195, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 78 */ { kind: 'assign', file, line: 196, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 79 */ { kind: 'if', file, line: 199, column: 10, text: 'capable != peers' },
+  /* 80 */ { kind: 'assign', file, line: 202, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 81 */ { kind: 'assign', file, line: 203, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 82 */ { kind: 'assign', file, line: 204, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 83 */ { kind: 'if', file, line: 205, column: 8, text: 'acts or overdue != None' },
+  /* 84 */ { kind: 'assign', file, line: 205, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 85 */ { kind: 'assign', file, line: 210, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 86 */ { kind: 'assign', file, line: 211, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 87 */ { kind: 'assign', file, line: 216, column: 34, text: 'overdue := Some(before - satellites)', field: 'overdue' },
+  /* 88 */ { kind: 'assign', file, line: 217, column: 5, text: 'awaited := awaited + satellites & listed', field: 'awaited' },
+  /* 89 */ { kind: 'assign', file, line: 218, column: 5, text: 'timed := {}', field: 'timed' },
+  /* 90 */ { kind: 'assign', file, line: 226, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 91 */ { kind: 'when', file, line: 227, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 92 */ { kind: 'assign', file, line: 228, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 93 */ { kind: 'assign', file, line: 232, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 94 */ { kind: 'when', file, line: 233, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 95 */ { kind: 'assign', file, line: 234, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 96 */ { kind: 'assign', file, line: 235, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 97 */ { kind: 'when', file, line: 248, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 98 */ { kind: 'where', file, line: 268, column: 53, text: 'ring == current' },
+  /* 99 */ { kind: 'where', file, line: 269, column: 55, text: 'isCurrentSession(satellite, session, from)' },
+  /* 100 */ { kind: 'where', file, line: 273, column: 29, text: 'ring == current' },
+  /* 101 */ { kind: 'assign', file, line: 274, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 102 */ { kind: 'assign', file, line: 275, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 103 */ { kind: 'if', file, line: 276, column: 12, text: 'silent == {}' },
+  /* 104 */ { kind: 'assign', file, line: 276, column: 27, text: 'storing := {}', field: 'noting' },
+  /* 105 */ { kind: 'where', file, line: 278, column: 43, text: 'ring == current and resumePending' },
+  /* 106 */ { kind: 'assign', file, line: 279, column: 9, text: 'resumePending := false', field: 'lulling' },
+  /* 107 */ { kind: 'assign', file, line: 280, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 108 */ { kind: 'where', file, line: 282, column: 47, text: 'ring == current and acts and satellites meets timed' },
+  /* 109 */ { kind: 'assign', file, line: 284, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 110 */ { kind: 'assign', file, line: 285, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 111 */ { kind: 'where', file, line: 287, column: 30, text: 'node in listed' },
+  /* 112 */ { kind: 'if', file, line: 289, column: 12, text: 'not isHeld(node)' },
+  /* 113 */ { kind: 'where', file, line: 291, column: 35, text: 'not done and node in turnedAway' },
+  /* 114 */ { kind: 'assign', file, line: 387, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
+  /* 115 */ { kind: 'assign', file, line: 389, column: 5, text: 'requested := now', field: 'requested' },
+  /* 116 */ { kind: 'if', file, line: 393, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 117 */ { kind: 'assign', file, line: 393, column: 40, text: 'calling := calling + { node }', field: 'calling' },
+  /* 118 */ { kind: 'if', file, line: 396, column: 8, text: 'node in reportedCalls' },
+  /* 119 */ { kind: 'assign', file, line: 397, column: 5, text: 'calling := calling - { node }', field: 'calling' },
+  /* 120 */ { kind: 'assign', file, line: 398, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
+  /* 121 */ { kind: 'when', file, line: 413, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 122 */ { kind: 'when', file, line: 414, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
+  /* 123 */ { kind: 'assign', file, line: 415, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 124 */ { kind: 'assign', file, line: 421, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 125 */ { kind: 'assign', file, line: 422, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
+  /* 126 */ { kind: 'when', file, line: 437, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 127 */ { kind: 'when', file, line: 442, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 128 */ { kind: 'assign', file, line: 450, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 129 */ { kind: 'if', file, line: 452, column: 10, text: 'isParentOf(s) and remoteSessions[s].reported' },
+  /* 130 */ { kind: 'when', file, line: 463, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 131 */ { kind: 'assign', file, line: 464, column: 5, text: 'promises := if stops == {} then promises - { satellite } else promises + { satellite: stops }', field: 'promises' },
+  /* 132 */ { kind: 'assign', file, line: 468, column: 22, text: 'notices := {}', field: 'notices' },
+  /* 133 */ { kind: 'if', file, line: 474, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 134 */ { kind: 'when', file, line: 482, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 135 */ { kind: 'assign', file, line: 483, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 136 */ { kind: 'assign', file, line: 484, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 137 */ { kind: 'assign', file, line: 485, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1353,6 +1419,12 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
       durable: false,
       phases: ['Tracking'],
     },
+    {
+      name: 'promises',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: JobShape } },
+      durable: false,
+      phases: ['Tracking'],
+    },
     { name: 'switchedOff', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
     { name: 'graceSkipped', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
     { name: 'beingFenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
@@ -1364,7 +1436,7 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
   draft: (before, write) => produce<RemoteNodesState, Open<RemoteNodesState>>(before, write),
 }
 
-/** spec/cluster/remote-nodes.mu:54 */
+/** spec/cluster/remote-nodes.mu:55 */
 export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   hears: CibLoaded
     | SaveCib
@@ -1374,6 +1446,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     | Synchronized
     | Announced
     | Expecting
+    | GraceRenewed
     | Linked
     | Unlinked
     | FencingNeeded
@@ -1394,12 +1467,12 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     | AllKnowSatellites
     | GraceExpired
     | Prepare,
-  messages: Render | Enquire | Direct,
+  messages: Render | RestartsPromised | Enquire | SettleStop | Direct,
 }> = {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '76c7c93f8f84a60daaa5ea1f9f2dd57736bb30980fae0f69380c68f4117aa46d',
+  hash: '66b3c89917882c407d4f241b28b40671c5ff749f9f40b6a4d53a709e73a46834',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,
@@ -1408,7 +1481,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     { kind: 'record', name: 'lull', tag: true, fields: [] },
     { kind: 'record', name: 'suspicion', tag: true, fields: [] },
   ],
-  receives: [RenderShape],
+  receives: [RenderShape, RestartsPromisedShape],
   hears: [
     CibLoadedShape,
     SaveCibShape,
@@ -1418,6 +1491,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     SynchronizedShape,
     AnnouncedShape,
     ExpectingShape,
+    GraceRenewedShape,
     LinkedShape,
     UnlinkedShape,
     FencingNeededShape,
@@ -1429,7 +1503,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     DirectedShape,
     PreparedShape,
   ],
-  sends: [EnquireShape, DirectShape],
+  sends: [EnquireShape, SettleStopShape, DirectShape],
   emits: [
     AnnounceShape,
     RemoteLostShape,

@@ -337,7 +337,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '40e7be1481c64659a70c2d6866fc6e496b20e41654c0e8229b64376653e6378e',
+  hash: '8b77925c4b09ff630af1df86e959c5e7a01cab5afaef422c8202479f2ce93a24',
   config: settings.fields,
   phases: [],
   state: rules.state,

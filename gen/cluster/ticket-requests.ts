@@ -1,20 +1,19 @@
 // Written by `npm run gen` from spec/cluster/ticket-requests.mu. Do not edit.
 
 import { partialOps } from '../../src/core/partial.ts'
-import type { RecordShape } from '../../src/core/shape.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, maker, same } from '../../src/core/value.ts'
-import type { Order } from '../cluster/messages.ts'
+import { type Grant, type Order, OrderShape } from '../cluster/messages.ts'
+import { ticketMembersProtocol } from '../cluster/versions.ts'
 
-/**
- * Converts the `resources-ticket` requests of the ticket member on the same machine to cluster requests, and computes their answers.
- */
+/** Converts the requests of the ticket member on the same machine, and those of operators, to cluster requests. */
 
 const file = 'spec/cluster/ticket-requests.mu'
 const { unmatched } = partialOps(file)
 
 /**
  * The facts on which an answer depends. `until` identifies the lease, `ring` is a sequence number, and `entry` is in `Cib.tickets`.
- * (spec/cluster/ticket-requests.mu:20)
+ * (spec/cluster/ticket-requests.mu:21)
  */
 export type TicketSituation = Rec & {
   readonly wanted: boolean | null
@@ -24,6 +23,19 @@ export type TicketSituation = Rec & {
   readonly quorate: boolean
   readonly entry: boolean | null
 }
+
+/** What an operator can do to a ticket without a member. (spec/cluster/ticket-requests.mu:31) */
+export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'ActivateByHand'
+
+/**
+ * `OlderRing`: a node of an earlier release may host a member of which the others know nothing.
+ * (spec/cluster/ticket-requests.mu:33)
+ */
+export type HandDecision =
+  | Rec & { readonly kind: 'OrderByHand'; readonly order: Order }
+  | Rec & { readonly kind: 'ManagedByMember' }
+  | Rec & { readonly kind: 'OlderRing' }
+  | Rec & { readonly kind: 'NotGrantedHere' }
 
 export const TicketSituationShape: RecordShape = {
   kind: 'record',
@@ -39,12 +51,40 @@ export const TicketSituationShape: RecordShape = {
   ],
 }
 
+export const HandActionShape: EnumShape = {
+  kind: 'enum',
+  name: 'HandAction',
+  cases: [
+    { name: 'GrantByHand', fields: [] },
+    { name: 'RevokeByHand', fields: [] },
+    { name: 'StandbyByHand', fields: [] },
+    { name: 'ActivateByHand', fields: [] },
+  ],
+}
+
+export const HandDecisionShape: EnumShape = {
+  kind: 'enum',
+  name: 'HandDecision',
+  cases: [
+    { name: 'OrderByHand', fields: [{ name: 'order', shape: OrderShape }] },
+    { name: 'ManagedByMember', fields: [] },
+    { name: 'OlderRing', fields: [] },
+    { name: 'NotGrantedHere', fields: [] },
+  ],
+}
+
 const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
 const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
+const ManagedByMember$ = maker<HandDecision>('kind')
+const OrderByHand$ = maker<HandDecision>('kind', 'order')
+const OlderRing$ = maker<HandDecision>('kind')
+const NotGrantedHere$ = maker<HandDecision>('kind')
+const Barrier$ = maker<Order>('kind')
+const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
 
 /**
  * `validFor` is the remainder of the lease when the request arrives. A grant without a lease lasts while the cluster runs.
- * (spec/cluster/ticket-requests.mu:6)
+ * (spec/cluster/ticket-requests.mu:7)
  */
 export function ticketOrder(ticket: string, granted: boolean, standby: boolean, validFor: number | null): Order {
   if (validFor !== null) {
@@ -58,12 +98,12 @@ export function ticketOrder(ticket: string, granted: boolean, standby: boolean, 
   if (validFor === null) {
     return SetTicket$({ kind: 'SetTicket', ticket, granted, standby })
   }
-  return unmatched('6:99')
+  return unmatched('7:99')
 }
 
 /**
  * The ticket's entry in `Cib.tickets` after this request: whether it is on standby, or `None` if it is revoked.
- * (spec/cluster/ticket-requests.mu:13)
+ * (spec/cluster/ticket-requests.mu:14)
  */
 export function entryAfter(order: Order): boolean | null {
   if (order.kind === 'LeaseTicket') {
@@ -83,7 +123,7 @@ export function entryAfter(order: Order): boolean | null {
 
 /**
  * A member repeats its request every second. The ring need not order it again while nothing has changed since it took effect.
- * (spec/cluster/ticket-requests.mu:23)
+ * (spec/cluster/ticket-requests.mu:24)
  */
 export function isInEffect(now: TicketSituation, done2: TicketSituation | null): boolean {
   return same(done2, now) && now.entry === now.wanted
@@ -91,8 +131,68 @@ export function isInEffect(now: TicketSituation, done2: TicketSituation | null):
 
 /**
  * Whether the answer reports that the resources have stopped. `vacant` is the controller's entry for the ticket.
- * (spec/cluster/ticket-requests.mu:26)
+ * (spec/cluster/ticket-requests.mu:27)
  */
 export function answersStopped(order: Order, vacant: boolean | null): boolean | null {
   return entryAfter(order) === false ? null : vacant ?? false
+}
+
+/**
+ * `isManaged` is from `cluster/ticket-members`. A lease proves a member too, also one of an earlier release.
+ * (spec/cluster/ticket-requests.mu:36)
+ */
+export function decideByHand(
+  ticket: string,
+  action: HandAction,
+  grant: Grant | null,
+  isManaged: boolean,
+  protocol: number,
+): HandDecision {
+  if (isManaged) {
+    return ManagedByMember$({ kind: 'ManagedByMember' })
+  }
+  matched: {
+    if (grant !== null) {
+      if (grant.leased) {
+        return ManagedByMember$({ kind: 'ManagedByMember' })
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  if (action === 'RevokeByHand') {
+    return OrderByHand$({
+      kind: 'OrderByHand',
+      order: SetTicket$({ kind: 'SetTicket', ticket, granted: false, standby: false }),
+    })
+  }
+  if (protocol < ticketMembersProtocol) {
+    return OlderRing$({ kind: 'OlderRing' })
+  }
+  if (grant === null) {
+    if (action === 'GrantByHand') {
+      return OrderByHand$({
+        kind: 'OrderByHand',
+        order: SetTicket$({ kind: 'SetTicket', ticket, granted: true, standby: false }),
+      })
+    }
+  }
+  if (grant === null) {
+    if (action === 'StandbyByHand') {
+      return NotGrantedHere$({ kind: 'NotGrantedHere' })
+    }
+  }
+  if (grant !== null) {
+    if (action === 'GrantByHand') {
+      return OrderByHand$({ kind: 'OrderByHand', order: Barrier$({ kind: 'Barrier' }) })
+    }
+  }
+  {
+    return OrderByHand$({
+      kind: 'OrderByHand',
+      order: SetTicketStandby$({ kind: 'SetTicketStandby', ticket, on: action === 'StandbyByHand' }),
+    })
+  }
 }

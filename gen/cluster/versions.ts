@@ -46,14 +46,14 @@ import {
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:57) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:61) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:59 */
+/** spec/cluster/versions.mu:63 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -129,6 +129,14 @@ export const seniorClockProtocol: number = 10
 /** From this version on, deleted resources stop in the order of their former constraints. */
 export const deletionProtocol: number = 10
 
+/**
+ * From this version on, a partition fences the ring nodes that may be its rivals before it gives up on a satellite.
+ */
+export const rivalsProtocol: number = 10
+
+/** From this version on, members know which tickets a ticket member manages, and pass requests to it. */
+export const ticketMembersProtocol: number = 10
+
 /** The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number. */
 export const generation: number = 4
 
@@ -191,14 +199,14 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:68 */
+/** spec/cluster/versions.mu:72 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:72 */
+/** spec/cluster/versions.mu:76 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -206,7 +214,7 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:76 */
+/** spec/cluster/versions.mu:80 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -238,7 +246,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:87 */
+/** spec/cluster/versions.mu:91 */
 function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): void {
   if (!x.asked(8, msg.kind === 'Offers')) return x.refuse(8) // the message shows no older version
   if (msg.kind === 'Offers') {
@@ -248,7 +256,7 @@ function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): vo
   } else {}
 }
 
-/** spec/cluster/versions.mu:91 */
+/** spec/cluster/versions.mu:95 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -263,16 +271,16 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 92, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 93, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 69, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 70, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 78, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 82, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 82, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 83, column: 40, text: 'group == unversionedGroup' },
-  /* 8 */ { kind: 'when', file, line: 88, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
-  /* 9 */ { kind: 'when', file, line: 88, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 0 */ { kind: 'when', file, line: 96, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 97, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 73, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 74, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 82, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 86, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 86, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 87, column: 40, text: 'group == unversionedGroup' },
+  /* 8 */ { kind: 'when', file, line: 92, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 9 */ { kind: 'when', file, line: 92, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -285,7 +293,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:61 */
+/** spec/cluster/versions.mu:65 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver | Announced,
   emits: Incompatible | Multicast,
@@ -294,7 +302,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '9b04291497d98961633b7113d7f3676fa32d632819abb00c8ad412c85400ca33',
+  hash: 'fcf7e2dae85971376c62108823547428b3517a3f8fb162fa5b6fb2dcb6123598',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -705,7 +705,7 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   kind: 'machine',
   name: 'Cfg',
   module: 'corosync/cfg',
-  hash: '056ef181d9217cb59c603fe316d15bbd7fc3a5ce15651de5f73f3b82da442b5f',
+  hash: 'd17d76c4374a7b376c88371a0ccc8bf609aca8fbdc7ee6f68e9f28872cc18fe9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1034,7 +1034,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
   kind: 'machine',
   name: 'Cpg',
   module: 'groups/cpg',
-  hash: '191091aed48adf0ce0f5d50ef69a02284d451bfd4783321894f2aaff97748e54',
+  hash: '8f96548f0e0f035af10be101f2d8d08350d25d585adfdfacc3c35b569e9b0238',
   config: settings.fields,
   phases: [],
   state: rules.state,

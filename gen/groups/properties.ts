@@ -4,6 +4,7 @@ import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
+  alter,
   append,
   drop,
   dropKeys,
@@ -14,7 +15,9 @@ import {
   given,
   has,
   intersect,
+  keepPairs,
   keysOf,
+  mapValues,
   pairs,
   put,
   subset,
@@ -30,7 +33,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
@@ -75,28 +77,54 @@ import { type Stamp, StampShape, type View, type ViewId, ViewIdShape, ViewShape 
  * (`saysWhenOpen`, `receivesWhenOpen`, `inTurn`; in models `nothingLost`).
  * - VS7, VS8: a process sees all membership events in one order, even if quorum is reported separately (`oneView`, `inOrder`).
  * - VS9: if one node considers another foreign (dirty, and in another part), the reverse holds too (`symmetric`).
+ * - VS10: a process must discard its state only for a later view of its own lineage, or by an administrator's choice (`keepsState`).
  */
 
 const file = 'spec/groups/properties.mu'
 const { int, valueAt } = partialOps(file)
 
-/** spec/groups/properties.mu:20 */
+/** spec/groups/properties.mu:21 */
 export type Member = Rec & { readonly node: NodeId; readonly incarnation: number }
 
-/** spec/groups/properties.mu:21 */
-export type Message = Rec & { readonly from: NodeId; readonly body: string }
-
-/** The view and the company with which a node continues into a new view. (spec/groups/properties.mu:23) */
-export type Origin = Rec & { readonly view: ViewId; readonly along: SortedSet<NodeId> }
+/** A node's place in a group. (spec/groups/properties.mu:23) */
+export type Seat = Rec & { readonly group: string; readonly node: NodeId }
 
 /** spec/groups/properties.mu:24 */
+export type Message = Rec & { readonly from: NodeId; readonly body: string }
+
+/** The view and the company with which a node continues into a new view. (spec/groups/properties.mu:26) */
+export type Origin = Rec & { readonly view: ViewId; readonly along: SortedSet<NodeId> }
+
+/** spec/groups/properties.mu:27 */
 export type Step = Rec & { readonly old: ViewId; readonly new: ViewId }
+
+/** What the processes of one group have seen. (spec/groups/properties.mu:35) */
+export type GroupHistory = Rec & {
+  readonly views: SortedMap<ViewId, View>
+  readonly origins: SortedMap<ViewId, Origin>
+  readonly last: SortedMap<NodeId, View>
+  readonly along: SortedMap<NodeId, SortedSet<NodeId>>
+  readonly open: SortedSet<NodeId>
+  readonly quorate: SortedSet<NodeId>
+  readonly dirty: SortedMap<Member, ViewId>
+  readonly evicted: SortedMap<Member, ViewId>
+  readonly received: SortedMap<NodeId, List<Message>>
+  readonly closed: SortedMap<Step, List<Message>>
+  readonly unknown: SortedSet<NodeId>
+}
 
 export const MemberShape: RecordShape = {
   kind: 'record',
   name: 'Member',
   tag: false,
   fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'incarnation', shape: { kind: 'int' } }],
+}
+
+export const SeatShape: RecordShape = {
+  kind: 'record',
+  name: 'Seat',
+  tag: false,
+  fields: [{ name: 'group', shape: { kind: 'text' } }, { name: 'node', shape: { kind: 'node' } }],
 }
 
 export const MessageShape: RecordShape = {
@@ -120,20 +148,65 @@ export const StepShape: RecordShape = {
   fields: [{ name: 'old', shape: ViewIdShape }, { name: 'new', shape: ViewIdShape }],
 }
 
+export const GroupHistoryShape: RecordShape = {
+  kind: 'record',
+  name: 'GroupHistory',
+  tag: false,
+  fields: [
+    { name: 'views', shape: { kind: 'map', key: ViewIdShape, of: ViewShape } },
+    { name: 'origins', shape: { kind: 'map', key: ViewIdShape, of: OriginShape } },
+    { name: 'last', shape: { kind: 'map', key: { kind: 'node' }, of: ViewShape } },
+    { name: 'along', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } } },
+    { name: 'open', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'quorate', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'dirty', shape: { kind: 'map', key: MemberShape, of: ViewIdShape } },
+    { name: 'evicted', shape: { kind: 'map', key: MemberShape, of: ViewIdShape } },
+    { name: 'received', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: MessageShape } } },
+    { name: 'closed', shape: { kind: 'map', key: StepShape, of: { kind: 'list', of: MessageShape } } },
+    { name: 'unknown', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
+const GroupHistory$ = maker<GroupHistory>(
+  'views',
+  'origins',
+  'last',
+  'along',
+  'open',
+  'quorate',
+  'dirty',
+  'evicted',
+  'received',
+  'closed',
+  'unknown',
+)
 const Member$ = maker<Member>('node', 'incarnation')
 const Message$ = maker<Message>('from', 'body')
 const View$ = maker<View>('id', 'members', 'joined', 'left')
 const Origin$ = maker<Origin>('view', 'along')
 const Step$ = maker<Step>('old', 'new')
+const Seat$ = maker<Seat>('group', 'node')
 
-/** spec/groups/properties.mu:26 */
+/** spec/groups/properties.mu:29 */
 export function isLater(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq > b.lineage.ring.seq ||
     same(a.lineage.ring, b.lineage.ring) &&
       (a.lineage.round > b.lineage.round || a.lineage.round === b.lineage.round && a.generation > b.generation)
 }
 
-/** spec/groups/properties.mu:212 */
+/** spec/groups/properties.mu:52 */
+export function forget(h: GroupHistory, node: NodeId): GroupHistory {
+  let h2: GroupHistory = h
+  h2 = alter(h2, {
+    open: without(h2.open, setOf<NodeId>([node])),
+    last: dropKeys(h2.last, setOf<NodeId>([node])),
+    along: dropKeys(h2.along, setOf<NodeId>([node])),
+    received: dropKeys(h2.received, setOf<NodeId>([node])),
+  })
+  return h2
+}
+
+/** spec/groups/properties.mu:241 */
 export function follows(a: Stamp, b: Stamp): boolean {
   return a.ring.seq > b.ring.seq || same(a.ring, b.ring) && a.round > b.round
 }
@@ -141,20 +214,9 @@ export function follows(a: Stamp, b: Stamp): boolean {
 export interface SynchronyConfig {}
 
 export interface SynchronyState {
-  readonly views: SortedMap<ViewId, View>
-  readonly origins: SortedMap<ViewId, Origin>
-  readonly last: SortedMap<NodeId, View>
-  readonly along: SortedMap<NodeId, SortedSet<NodeId>>
-  readonly open: SortedSet<NodeId>
-  readonly quorate: SortedSet<NodeId>
-  /** Incarnations that have state, with the first view that gave it to them. */
-  readonly dirty: SortedMap<Member, ViewId>
-  readonly evicted: SortedMap<Member, ViewId>
-  readonly received: SortedMap<NodeId, List<Message>>
-  /** The messages that were received in the old view, for each change from one view to another. */
-  readonly closed: SortedMap<Step, List<Message>>
-  /** The nodes whose view may have been installed in a gap of their trace. */
-  readonly unknown: SortedSet<NodeId>
+  readonly groups: SortedMap<string, GroupHistory>
+  /** The nodes whose trace has had a gap, in which they may have joined any group. */
+  readonly gaps: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -165,17 +227,27 @@ type SynchronyWork = Work<SynchronyConfig, SynchronyState>
 /** The state before `start`. */
 function freshOfSynchrony(): SynchronyState {
   return {
-    views: emptyMap<ViewId, View>(),
-    origins: emptyMap<ViewId, Origin>(),
-    last: emptyMap<NodeId, View>(),
-    along: emptyMap<NodeId, SortedSet<NodeId>>(),
-    open: emptySet<NodeId>(),
-    quorate: emptySet<NodeId>(),
-    dirty: emptyMap<Member, ViewId>(),
-    evicted: emptyMap<Member, ViewId>(),
-    received: emptyMap<NodeId, List<Message>>(),
-    closed: emptyMap<Step, List<Message>>(),
-    unknown: emptySet<NodeId>(),
+    groups: mapOf<string, GroupHistory>(
+      [
+        [
+          '',
+          GroupHistory$({
+            views: emptyMap<ViewId, View>(),
+            origins: emptyMap<ViewId, Origin>(),
+            last: emptyMap<NodeId, View>(),
+            along: emptyMap<NodeId, SortedSet<NodeId>>(),
+            open: emptySet<NodeId>(),
+            quorate: emptySet<NodeId>(),
+            dirty: emptyMap<Member, ViewId>(),
+            evicted: emptyMap<Member, ViewId>(),
+            received: emptyMap<NodeId, List<Message>>(),
+            closed: emptyMap<Step, List<Message>>(),
+            unknown: emptySet<NodeId>(),
+          }),
+        ],
+      ],
+    ),
+    gaps: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -183,17 +255,8 @@ function freshOfSynchrony(): SynchronyState {
 /** A state to write to. */
 function copyOfSynchrony(state: SynchronyState): Open<SynchronyState> {
   return {
-    views: state.views,
-    origins: state.origins,
-    last: state.last,
-    along: state.along,
-    open: state.open,
-    quorate: state.quorate,
-    dirty: state.dirty,
-    evicted: state.evicted,
-    received: state.received,
-    closed: state.closed,
-    unknown: state.unknown,
+    groups: state.groups,
+    gaps: state.gaps,
     armed: state.armed,
   }
 }
@@ -204,122 +267,169 @@ function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
     .with('start', () => () => {})
     .with('CameAlong', () => (x, { body, at }) => onCameAlong(x, body as CameAlong, at))
     .with('Published', () => (x, { body, at }) => onPublished(x, body as Published, at))
-    .with('Cast', () => onlyFor(
-      'message',
-      ['App'],
-      'the message belongs to the exchange',
-      (x, { body, at }) => onCast(x, body as Cast, at),
-    ))
+    .with('Cast', () => (x, { body, at }) => onCast(x, body as Cast, at))
     .with('Received', () => (x, { body, at }) => onReceived(x, body as Received, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
-    .with('Restarted', () => (x, { at }) => onRestarted(x, at))
+    .with('Restarted', () => (x, { body, at }) => onRestarted(x, body as Restarted, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .with('Returns', () => (x, { body, at }) => onReturns(x, body as Returns, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:50 */
+/** spec/groups/properties.mu:77 */
 function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): void {
   const { state } = x
-  state.along = x.wrote(
-    24,
-    put(
-      state.along,
-      node,
-      intersect(get(state.along, node) ?? emptySet<NodeId>(), union(members, setOf<NodeId>([node]))),
-    ),
-  )
+  for (const [group, h] of pairs(state.groups)) {
+    state.groups = x.wrote(
+      14,
+      put(
+        state.groups,
+        group,
+        alter(valueAt(state.groups, group, '79:7'), {
+          along: put(
+            valueAt(state.groups, group, '79:7').along,
+            node,
+            intersect(get(h.along, node) ?? emptySet<NodeId>(), union(members, setOf<NodeId>([node]))),
+          ),
+        }),
+      ),
+    )
+  }
 }
 
-/** spec/groups/properties.mu:54 */
-function onPublished(x: SynchronyWork, { event }: Published, node: NodeId): void {
+/** spec/groups/properties.mu:83 */
+function onPublished(x: SynchronyWork, { event, group }: Published, node: NodeId): void {
   const { state } = x
+  const h = historyOf(x, group)
+  state.groups = x.wrote(15, put(state.groups, group, h))
   if (event.kind === 'Nodes') {
-    state.open = x.wrote(25, without(state.open, setOf<NodeId>([node])))
-    state.quorate = x.wrote(26, without(state.quorate, setOf<NodeId>([node])))
+    state.groups = x.wrote(
+      16,
+      put(
+        state.groups,
+        group,
+        alter(h, { open: without(h.open, setOf<NodeId>([node])), quorate: without(h.quorate, setOf<NodeId>([node])) }),
+      ),
+    )
   } else if (event.kind === 'QuorumIs') {
     const { quorate: yes } = event
-    state.quorate = x.wrote(
-      27,
-      yes ? union(state.quorate, setOf<NodeId>([node])) : without(state.quorate, setOf<NodeId>([node])),
+    state.groups = x.wrote(
+      17,
+      put(
+        state.groups,
+        group,
+        alter(valueAt(state.groups, group, '88:24'), {
+          quorate: yes ? union(h.quorate, setOf<NodeId>([node])) : without(h.quorate, setOf<NodeId>([node])),
+        }),
+      ),
     )
   } else if (event.kind === 'Blocks') {
-    state.open = x.wrote(28, without(state.open, setOf<NodeId>([node])))
+    state.groups = x.wrote(
+      18,
+      put(
+        state.groups,
+        group,
+        alter(valueAt(state.groups, group, '89:20'), { open: without(h.open, setOf<NodeId>([node])) }),
+      ),
+    )
   } else if (event.kind === 'Evicts') {
     const { view: winner } = event
-    state.open = x.wrote(29, without(state.open, setOf<NodeId>([node])))
-    if (x.asked(30, has(keysOf(state.last), node))) {
-      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '65:51').members, node, '65:51') })
-      state.evicted = x.wrote(31, put(state.evicted, key, winner.id))
+    state.groups = x.wrote(
+      19,
+      put(
+        state.groups,
+        group,
+        alter(valueAt(state.groups, group, '91:9'), { open: without(h.open, setOf<NodeId>([node])) }),
+      ),
+    )
+    if (x.asked(20, has(keysOf(h.last), node))) {
+      const key = Member$({ node, incarnation: valueAt(valueAt(h.last, node, '93:65').members, node, '93:65') })
+      state.groups = x.wrote(
+        21,
+        put(
+          state.groups,
+          group,
+          alter(valueAt(state.groups, group, '93:11'), {
+            evicted: put(valueAt(state.groups, group, '93:11').evicted, key, winner.id),
+          }),
+        ),
+      )
     }
   } else {
     const { view } = event
-    install(x, node, view)
+    install(x, group, node, view)
   }
 }
 
-/** spec/groups/properties.mu:119 */
-function onCast(x: SynchronyWork, { message }: Cast, node: NodeId): void {
-  const { state } = x
-  if (message.kind === 'App') {
-    x.assert(32, 'saysWhenOpen', has(state.open, node))
-  } else {
-    x.ignore('the message belongs to the exchange')
-  }
+/** spec/groups/properties.mu:148 */
+function onCast(x: SynchronyWork, { message, group }: Cast, node: NodeId): void {
+  if (!x.asked(22, message.kind === 'App')) return x.refuse(22) // the message belongs to the exchange
+  x.assert(23, 'saysWhenOpen', has(historyOf(x, group).open, node))
 }
 
-/** spec/groups/properties.mu:129 */
-function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Received, node: NodeId): void {
+/** spec/groups/properties.mu:154 */
+function onReceived(x: SynchronyWork, { view, body: body2, from: from2, group }: Received, node: NodeId): void {
   const { state } = x
-  x.assert(33, 'receivesWhenOpen', has(state.open, node))
-  x.assert(
-    34,
-    'inItsView',
-    given(get(state.last, node), it => it === null ? has(state.unknown, node) : same(it.id, view)),
-  )
-  state.received = x.wrote(
-    35,
-    put(
-      state.received,
+  let h: GroupHistory = historyOf(x, group)
+  x.assert(24, 'receivesWhenOpen', has(h.open, node))
+  x.assert(25, 'inItsView', given(get(h.last, node), it => it === null ? has(h.unknown, node) : same(it.id, view)))
+  h = alter(h, {
+    received: put(
+      h.received,
       node,
-      append(get(state.received, node) ?? List.of<Message>(), Message$({ from: from2, body: body2 })),
+      append(get(h.received, node) ?? List.of<Message>(), Message$({ from: from2, body: body2 })),
     ),
-  )
+  })
+  state.groups = x.wrote(26, put(state.groups, group, h))
 }
 
-/** spec/groups/properties.mu:140 */
+/** spec/groups/properties.mu:167 */
 function onCrash(x: SynchronyWork, node: NodeId): void {
   const { state } = x
-  state.quorate = x.wrote(36, without(state.quorate, setOf<NodeId>([node])))
-  forget(x, node)
+  state.groups = x.wrote(
+    27,
+    mapValues(state.groups, h => alter(forget(h, node), { quorate: without(h.quorate, setOf<NodeId>([node])) })),
+  )
 }
 
-/** spec/groups/properties.mu:144 */
-function onRestarted(x: SynchronyWork, node: NodeId): void {
-  forget(x, node)
+/** spec/groups/properties.mu:170 */
+function onRestarted(x: SynchronyWork, { group }: Restarted, node: NodeId): void {
+  const { state } = x
+  state.groups = x.wrote(28, put(state.groups, group, forget(historyOf(x, group), node)))
 }
 
-/** spec/groups/properties.mu:145 */
+/** spec/groups/properties.mu:171 */
 function onUnrecorded(x: SynchronyWork, node: NodeId): void {
   const { state } = x
-  forget(x, node)
-  state.unknown = x.wrote(37, union(state.unknown, setOf<NodeId>([node])))
-  state.open = x.wrote(38, union(state.open, setOf<NodeId>([node])))
-  state.quorate = x.wrote(39, union(state.quorate, setOf<NodeId>([node])))
+  state.gaps = x.wrote(29, union(state.gaps, setOf<NodeId>([node])))
+  for (const [group, h] of pairs(state.groups)) {
+    state.groups = x.wrote(
+      30,
+      put(
+        state.groups,
+        group,
+        alter(forget(h, node), {
+          unknown: union(h.unknown, setOf<NodeId>([node])),
+          open: union(h.open, setOf<NodeId>([node])),
+          quorate: union(h.quorate, setOf<NodeId>([node])),
+        }),
+      ),
+    )
+  }
 }
 
 /**
  * A process that rejoins has the state of that view, and only itself as company.
- * (spec/groups/properties.mu:152)
+ * (spec/groups/properties.mu:181)
  */
-function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): void {
+function onReturns(x: SynchronyWork, { known: view, group }: Returns, node: NodeId): void {
   const { state } = x
-  state.last = x.wrote(
-    40,
-    put(
-      state.last,
+  let h: GroupHistory = historyOf(x, group)
+  h = alter(h, {
+    last: put(
+      h.last,
       node,
-      get(state.views, view) ??
+      get(h.views, view) ??
         View$({
           id: view,
           members: mapOf<NodeId, number>([[node, 0]]),
@@ -327,78 +437,137 @@ function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): vo
           left: emptySet<NodeId>(),
         }),
     ),
-  )
-  state.along = x.wrote(41, put(state.along, node, setOf<NodeId>([node])))
-  state.received = x.wrote(42, put(state.received, node, List.of<Message>()))
+  })
+  h = alter(h, { along: put(h.along, node, setOf<NodeId>([node])) })
+  h = alter(h, { received: put(h.received, node, List.of<Message>()) })
+  state.groups = x.wrote(31, put(state.groups, group, h))
 }
 
-/** spec/groups/properties.mu:72 */
-function install(x: SynchronyWork, node: NodeId, view: View): void {
+/** spec/groups/properties.mu:100 */
+function install(x: SynchronyWork, group: string, node: NodeId, view: View): void {
   const { state } = x
-  x.assert(0, 'oneView', same(get(state.views, view.id) ?? view, view))
+  const before2 = valueAt(state.groups, group, '101:18')
+  let h: GroupHistory = before2
+  x.assert(0, 'oneView', same(get(h.views, view.id) ?? view, view))
   const key = view.id
-  state.views = x.wrote(1, put(state.views, key, view))
-  x.assert(2, 'primary', has(state.quorate, node))
+  h = alter(h, { views: put(h.views, key, view) })
+  x.assert(1, 'primary', has(h.quorate, node))
   x.assert(
-    3,
+    2,
     'joinedClean',
     view.joined.items.every(
       n => given(
-        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '81:55') })),
+        get(h.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '111:57') })),
         it => it === null ? true : same(it, view.id) || isLater(it, view.id),
       )
     ),
   )
   x.assert(
-    4,
+    3,
     'evictedForGood',
     !pairs(view.members).some(
       ([n2, i]) => given(
-        get(state.evicted, Member$({ node: n2, incarnation: i })),
+        get(h.evicted, Member$({ node: n2, incarnation: i })),
         it2 => it2 === null ? false : !isLater(it2, view.id),
       )
     ),
   )
-  x.assert(5, 'overlaps', view.id.generation === 1 || !subset(keysOf(view.members), view.joined))
-  if (x.asked(6, !has(union(view.joined, state.unknown), node))) {
-    checkContinuation(x, node, view)
+  x.assert(4, 'overlaps', view.id.generation === 1 || !subset(keysOf(view.members), view.joined))
+  const me = Member$({ node, incarnation: valueAt(view.members, node, '123:46') })
+  h = alter(h, { dirty: put(h.dirty, me, get(h.dirty, me) ?? view.id) })
+  h = alter(h, { last: put(h.last, node, view) })
+  h = alter(h, { along: put(h.along, node, keysOf(view.members)) })
+  h = alter(h, { received: put(h.received, node, List.of<Message>()) })
+  state.groups = x.wrote(
+    5,
+    put(
+      state.groups,
+      group,
+      alter(h, { open: union(h.open, setOf<NodeId>([node])), unknown: without(h.unknown, setOf<NodeId>([node])) }),
+    ),
+  )
+  if (x.asked(6, !has(union(view.joined, before2.unknown), node))) {
+    checkContinuation(x, group, node, view, before2)
   }
-  state.unknown = x.wrote(7, without(state.unknown, setOf<NodeId>([node])))
-  const me = Member$({ node, incarnation: valueAt(view.members, node, '95:46') })
-  state.dirty = x.wrote(8, put(state.dirty, me, get(state.dirty, me) ?? view.id))
-  state.last = x.wrote(9, put(state.last, node, view))
-  state.along = x.wrote(10, put(state.along, node, keysOf(view.members)))
-  state.received = x.wrote(11, put(state.received, node, List.of<Message>()))
-  state.open = x.wrote(12, union(state.open, setOf<NodeId>([node])))
 }
 
-/** spec/groups/properties.mu:103 */
-function checkContinuation(x: SynchronyWork, node: NodeId, view: View): void {
+/** spec/groups/properties.mu:132 */
+function checkContinuation(x: SynchronyWork, group: string, node: NodeId, view: View, before2: GroupHistory): void {
   const { state } = x
-  x.assert(13, 'comesFromOne', has(keysOf(state.last), node))
-  if (!x.asked(14, has(keysOf(state.last), node))) return // the node has no previous view
-  const old = valueAt(state.last, node, '106:15').id
-  x.assert(15, 'rises', isLater(view.id, old))
-  const origin = Origin$({ view: old, along: valueAt(state.along, node, '110:43') })
-  x.assert(16, 'oneOrigin', same(get(state.origins, view.id) ?? origin, origin))
+  x.assert(7, 'comesFromOne', has(keysOf(before2.last), node))
+  if (!x.asked(8, has(keysOf(before2.last), node))) return // the node has no previous view
+  const old = valueAt(before2.last, node, '135:15').id
+  x.assert(9, 'rises', isLater(view.id, old))
+  const origin = Origin$({ view: old, along: valueAt(before2.along, node, '139:43') })
+  x.assert(10, 'oneOrigin', same(get(before2.origins, view.id) ?? origin, origin))
   const key = view.id
-  state.origins = x.wrote(17, put(state.origins, key, origin))
+  state.groups = x.wrote(
+    11,
+    put(
+      state.groups,
+      group,
+      alter(valueAt(state.groups, group, '141:5'), {
+        origins: put(valueAt(state.groups, group, '141:5').origins, key, origin),
+      }),
+    ),
+  )
   const step = Step$({ old, new: view.id })
   x.assert(
-    18,
+    12,
     'sameMessages',
-    same(get(state.closed, step) ?? valueAt(state.received, node, '115:47'), valueAt(state.received, node, '115:65')),
+    same(
+      get(before2.closed, step) ?? valueAt(before2.received, node, '144:54'),
+      valueAt(before2.received, node, '144:79'),
+    ),
   )
-  state.closed = x.wrote(19, put(state.closed, step, valueAt(state.received, node, '116:21')))
+  state.groups = x.wrote(
+    13,
+    put(
+      state.groups,
+      group,
+      alter(valueAt(state.groups, group, '145:5'), {
+        closed: put(valueAt(state.groups, group, '145:5').closed, step, valueAt(before2.received, node, '145:35')),
+      }),
+    ),
+  )
 }
 
-/** spec/groups/properties.mu:158 */
-function forget(x: SynchronyWork, node: NodeId): void {
-  const { state } = x
-  state.open = x.wrote(20, without(state.open, setOf<NodeId>([node])))
-  state.last = x.wrote(21, dropKeys(state.last, setOf<NodeId>([node])))
-  state.along = x.wrote(22, dropKeys(state.along, setOf<NodeId>([node])))
-  state.received = x.wrote(23, dropKeys(state.received, setOf<NodeId>([node])))
+/** The first group, as properties read it. (spec/groups/properties.mu:70) */
+function views({ state }: SynchronyReading): SortedMap<ViewId, View> {
+  return valueAt(state.groups, '', '70:35').views
+}
+
+/** spec/groups/properties.mu:71 */
+function lastOfSynchrony({ state }: SynchronyReading): SortedMap<NodeId, View> {
+  return valueAt(state.groups, '', '71:32').last
+}
+
+/** spec/groups/properties.mu:72 */
+function evicted({ state }: SynchronyReading): SortedMap<Member, ViewId> {
+  return valueAt(state.groups, '', '72:39').evicted
+}
+
+/** spec/groups/properties.mu:73 */
+function received({ state }: SynchronyReading): SortedMap<NodeId, List<Message>> {
+  return valueAt(state.groups, '', '73:45').received
+}
+
+/** spec/groups/properties.mu:75 */
+function historyOf({ state }: SynchronyReading, group: string): GroupHistory {
+  return get(state.groups, group) ??
+    GroupHistory$({
+      views: emptyMap<ViewId, View>(),
+      origins: emptyMap<ViewId, Origin>(),
+      last: emptyMap<NodeId, View>(),
+      along: emptyMap<NodeId, SortedSet<NodeId>>(),
+      open: state.gaps,
+      quorate: state.gaps,
+      dirty: emptyMap<Member, ViewId>(),
+      evicted: emptyMap<Member, ViewId>(),
+      received: emptyMap<NodeId, List<Message>>(),
+      closed: emptyMap<Step, List<Message>>(),
+      unknown: state.gaps,
+    })
 }
 
 const settingsOfSynchrony: Settings<SynchronyConfig> = {
@@ -408,72 +577,44 @@ const settingsOfSynchrony: Settings<SynchronyConfig> = {
 }
 
 const sitesOfSynchrony: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 74, column: 21, text: 'get(views, view.id) ?? view == view' },
-  /* 1 */ { kind: 'assign', file, line: 75, column: 5, text: 'views[view.id] := view', field: 'views' },
-  /* 2 */ { kind: 'assert', file, line: 77, column: 21, text: 'node in quorate' },
-  /* 3 */ { kind: 'assert', file, line: 80, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
-  /* 4 */ { kind: 'assert', file, line: 86, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
-  /* 5 */ { kind: 'assert', file, line: 92, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
-  /* 6 */ { kind: 'if', file, line: 93, column: 8, text: 'node not in view.joined + unknown' },
-  /* 7 */ { kind: 'assign', file, line: 94, column: 5, text: 'unknown := unknown - { node }', field: 'unknown' },
-  /* 8 */ { kind: 'assign', file, line: 96, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
-  /* 9 */ { kind: 'assign', file, line: 97, column: 5, text: 'last[node] := view', field: 'last' },
-  /* 10 */ { kind: 'assign', file, line: 98, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
-  /* 11 */ { kind: 'assign', file, line: 99, column: 5, text: 'received[node] := []', field: 'received' },
-  /* 12 */ { kind: 'assign', file, line: 100, column: 5, text: 'open := open + { node }', field: 'open' },
-  /* 13 */ { kind: 'assert', file, line: 104, column: 26, text: 'node in keys(last)' },
-  /* 14 */ { kind: 'when', file, line: 105, column: 10, text: 'node in keys(last)', reason: 'the node has no previous view' },
-  /* 15 */ { kind: 'assert', file, line: 108, column: 19, text: 'isLater(view.id, old)' },
-  /* 16 */ { kind: 'assert', file, line: 111, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
-  /* 17 */ { kind: 'assign', file, line: 112, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
-  /* 18 */ { kind: 'assert', file, line: 115, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
-  /* 19 */ { kind: 'assign', file, line: 116, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
-  /* 20 */ { kind: 'assign', file, line: 159, column: 5, text: 'open := open - { node }', field: 'open' },
-  /* 21 */ { kind: 'assign', file, line: 160, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 22 */ { kind: 'assign', file, line: 161, column: 5, text: 'along := along - { node }', field: 'along' },
-  /* 23 */ { kind: 'assign', file, line: 162, column: 5, text: 'received := received - { node }', field: 'received' },
-  /* 24 */ { kind: 'assign', file, line: 51, column: 5, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
-  /* 25 */ { kind: 'assign', file, line: 57, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 26 */ { kind: 'assign', file, line: 58, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 27 */ { kind: 'assign', file, line: 60, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 28 */ { kind: 'assign', file, line: 61, column: 20, text: 'open := open - { node }', field: 'open' },
-  /* 29 */ { kind: 'assign', file, line: 63, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 30 */ { kind: 'if', file, line: 64, column: 12, text: 'node in keys(last)' },
-  /* 31 */ { kind: 'assign', file, line: 65, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
-  /* 32 */ { kind: 'assert', file, line: 123, column: 30, text: 'node in open' },
-  /* 33 */ { kind: 'assert', file, line: 131, column: 30, text: 'node in open' },
-  /* 34 */ { kind: 'assert', file, line: 133, column: 23, text: 'match get(last, node) { None => node in unknown Some(v) => v.id == view }' },
-  /* 35 */ { kind: 'assign', file, line: 137, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 141, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 37 */ { kind: 'assign', file, line: 147, column: 5, text: 'unknown := unknown + { node }', field: 'unknown' },
-  /* 38 */ { kind: 'assign', file, line: 148, column: 5, text: 'open := open + { node }', field: 'open' },
-  /* 39 */ { kind: 'assign', file, line: 149, column: 5, text: 'quorate := quorate + { node }', field: 'quorate' },
-  /* 40 */ { kind: 'assign', file, line: 153, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
-  /* 41 */ { kind: 'assign', file, line: 154, column: 5, text: 'along[node] := { node }', field: 'along' },
-  /* 42 */ { kind: 'assign', file, line: 155, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 0 */ { kind: 'assert', file, line: 104, column: 21, text: 'get(h.views, view.id) ?? view == view' },
+  /* 1 */ { kind: 'assert', file, line: 107, column: 21, text: 'node in h.quorate' },
+  /* 2 */ { kind: 'assert', file, line: 110, column: 7, text: 'forall n in view.joined: match get(h.dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
+  /* 3 */ { kind: 'assert', file, line: 116, column: 7, text: 'no n, i in view.members: match get(h.evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
+  /* 4 */ { kind: 'assert', file, line: 122, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
+  /* 5 */ { kind: 'assign', file, line: 128, column: 5, text: 'groups[group] := h with { open: h.open + { node }, unknown: h.unknown - { node } }', field: 'groups' },
+  /* 6 */ { kind: 'if', file, line: 129, column: 8, text: 'node not in view.joined + before.unknown' },
+  /* 7 */ { kind: 'assert', file, line: 133, column: 26, text: 'node in keys(before.last)' },
+  /* 8 */ { kind: 'when', file, line: 134, column: 10, text: 'node in keys(before.last)', reason: 'the node has no previous view' },
+  /* 9 */ { kind: 'assert', file, line: 137, column: 19, text: 'isLater(view.id, old)' },
+  /* 10 */ { kind: 'assert', file, line: 140, column: 23, text: 'get(before.origins, view.id) ?? origin == origin' },
+  /* 11 */ { kind: 'assign', file, line: 141, column: 5, text: 'groups[group].origins[view.id] := origin', field: 'groups' },
+  /* 12 */ { kind: 'assert', file, line: 144, column: 26, text: 'get(before.closed, step) ?? before.received[node] == before.received[node]' },
+  /* 13 */ { kind: 'assign', file, line: 145, column: 5, text: 'groups[group].closed[step] := before.received[node]', field: 'groups' },
+  /* 14 */ { kind: 'assign', file, line: 79, column: 7, text: 'groups[group].along[node] := (get(h.along, node) ?? {}) & (members + { node })', field: 'groups' },
+  /* 15 */ { kind: 'assign', file, line: 85, column: 5, text: 'groups[group] := h', field: 'groups' },
+  /* 16 */ { kind: 'assign', file, line: 87, column: 19, text: 'groups[group] := h with { open: h.open - { node }, quorate: h.quorate - { node } }', field: 'groups' },
+  /* 17 */ { kind: 'assign', file, line: 88, column: 24, text: 'groups[group].quorate := if yes then h.quorate + { node } else h.quorate - { node }', field: 'groups' },
+  /* 18 */ { kind: 'assign', file, line: 89, column: 20, text: 'groups[group].open := h.open - { node }', field: 'groups' },
+  /* 19 */ { kind: 'assign', file, line: 91, column: 9, text: 'groups[group].open := h.open - { node }', field: 'groups' },
+  /* 20 */ { kind: 'if', file, line: 92, column: 12, text: 'node in keys(h.last)' },
+  /* 21 */ { kind: 'assign', file, line: 93, column: 11, text: 'groups[group].evicted[Member(node: node, incarnation: h.last[node].members[node])] := winner.id', field: 'groups' },
+  /* 22 */ { kind: 'when', file, line: 149, column: 10, text: 'message is App(_, _)', reason: 'the message belongs to the exchange' },
+  /* 23 */ { kind: 'assert', file, line: 151, column: 26, text: 'node in historyOf(group).open' },
+  /* 24 */ { kind: 'assert', file, line: 157, column: 30, text: 'node in h.open' },
+  /* 25 */ { kind: 'assert', file, line: 159, column: 23, text: 'match get(h.last, node) { None => node in h.unknown Some(v) => v.id == view }' },
+  /* 26 */ { kind: 'assign', file, line: 164, column: 5, text: 'groups[group] := h', field: 'groups' },
+  /* 27 */ { kind: 'assign', file, line: 168, column: 5, text: 'groups := { group: forget(h, node) with { quorate: h.quorate - { node } } for group, h in groups }', field: 'groups' },
+  /* 28 */ { kind: 'assign', file, line: 170, column: 33, text: 'groups[group] := forget(historyOf(group), node)', field: 'groups' },
+  /* 29 */ { kind: 'assign', file, line: 172, column: 5, text: 'gaps := gaps + { node }', field: 'gaps' },
+  /* 30 */ { kind: 'assign', file, line: 174, column: 7, text: 'groups[group] := forget( h, node ) with { unknown: h.unknown + { node }, open: h.open + { node }, quorate: h.quorate + { node } }', field: 'groups' },
+  /* 31 */ { kind: 'assign', file, line: 186, column: 5, text: 'groups[group] := h', field: 'groups' },
 ]
 
 const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
   state: [
-    { name: 'views', shape: { kind: 'map', key: ViewIdShape, of: ViewShape }, durable: false },
-    { name: 'origins', shape: { kind: 'map', key: ViewIdShape, of: OriginShape }, durable: false },
-    { name: 'last', shape: { kind: 'map', key: { kind: 'node' }, of: ViewShape }, durable: false },
-    {
-      name: 'along',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
-      durable: false,
-    },
-    { name: 'open', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'quorate', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'dirty', shape: { kind: 'map', key: MemberShape, of: ViewIdShape }, durable: false },
-    { name: 'evicted', shape: { kind: 'map', key: MemberShape, of: ViewIdShape }, durable: false },
-    {
-      name: 'received',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: MessageShape } },
-      durable: false,
-    },
-    { name: 'closed', shape: { kind: 'map', key: StepShape, of: { kind: 'list', of: MessageShape } }, durable: false },
-    { name: 'unknown', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'groups', shape: { kind: 'map', key: { kind: 'text' }, of: GroupHistoryShape }, durable: false },
+    { name: 'gaps', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfSynchrony,
   react: reactOfSynchrony,
@@ -481,14 +622,14 @@ const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
 }
 
 /**
- * Checks VS1 to VS4, and the parts of VS5 and VS6 that concern quorum, overlap and open views.
- * (spec/groups/properties.mu:32)
+ * Checks VS1 to VS4, and the parts of VS5 and VS6 that concern quorum, overlap and open views, in each group.
+ * (spec/groups/properties.mu:62)
  */
 export const Synchrony: Machine<SynchronyConfig, SynchronyState> = {
   kind: 'monitor',
   name: 'Synchrony',
   module: 'groups/properties',
-  hash: 'f6eb453a4fb77c9d94f10af4ca07a3dd83d96f62484113809adce67c9db804d5',
+  hash: '030b2dc6599ad52c0454212b622dd5654c0fd3fea8d9f0263def2ca6a066ea00',
   config: settingsOfSynchrony.fields,
   phases: [],
   state: rulesOfSynchrony.state,
@@ -557,46 +698,43 @@ function copyOfLineages(state: LineagesState): Open<LineagesState> {
 function reactOfLineages(name: string): Reaction<LineagesWork> {
   return match<string, Reaction<LineagesWork>>(name)
     .with('start', () => () => {})
-    .with('Published', () => onlyFor(
-      'event',
-      ['Installs', 'Evicts'],
-      'no view',
-      (x, { body, at }) => onPublishedOfLineages(x, body as Published, at),
-    ))
+    .with('Published', () => (x, { body, at }) => onPublishedOfLineages(x, body as Published, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:175 */
-function onPublishedOfLineages(x: LineagesWork, { position, event }: Published, node: NodeId): void {
+/** spec/groups/properties.mu:200 */
+function onPublishedOfLineages(x: LineagesWork, { position, event, group }: Published, node: NodeId): void {
   const { state } = x
-  matched: {
-    if (event.kind === 'Installs') {
-      const { view } = event
-      x.assert(0, 'advances', given(state.top, it => it === null ? true : same(it, view.id) || isLater(view.id, it)))
-      x.assert(
-        1,
-        'fromTheLast',
-        view.id.generation === 1 ||
-          has(view.joined, node) ||
-          same(state.top, view.id) ||
-          same(get(state.last, node), state.top),
-      )
-      state.top = x.wrote(2, view.id)
-      state.last = x.wrote(3, put(state.last, node, view.id))
-      state.installedIn = x.wrote(4, position.at)
-      state.fruitless = x.wrote(5, without(state.fruitless, setOf<Stamp>([position.at])))
-      break matched
+  if (!x.asked(0, group === '')) return x.refuse(0) // it is a further group
+  if (event.kind === 'Installs') {
+    const { view } = event
+    x.assert(1, 'advances', given(state.top, it => it === null ? true : same(it, view.id) || isLater(view.id, it)))
+    x.assert(
+      2,
+      'fromTheLast',
+      view.id.generation === 1 ||
+        has(view.joined, node) ||
+        same(state.top, view.id) ||
+        same(get(state.last, node), state.top),
+    )
+    state.top = x.wrote(3, view.id)
+    state.last = x.wrote(4, put(state.last, node, view.id))
+    state.installedIn = x.wrote(5, position.at)
+    state.fruitless = x.wrote(6, without(state.fruitless, setOf<Stamp>([position.at])))
+  } else if (event.kind === 'Evicts') {
+    const { view: winner, cause } = event
+    x.assert(
+      7,
+      'keepsState',
+      cause === 'WasNotNamed' ||
+        !has(state.last, node) ||
+        same(valueAt(state.last, node, '216:72').lineage, winner.id.lineage),
+    )
+    if (x.asked(8, !same(state.installedIn, position.at))) {
+      state.fruitless = x.wrote(9, union(state.fruitless, setOf<Stamp>([position.at])))
     }
-    if (event.kind === 'Evicts') {
-      if (x.asked(6, !same(state.installedIn, position.at))) {
-        state.fruitless = x.wrote(7, union(state.fruitless, setOf<Stamp>([position.at])))
-        break matched
-      }
-    }
-    {
-      x.ignore('no view')
-      break matched
-    }
+  } else {
+    x.ignore('no view')
   }
 }
 
@@ -607,14 +745,16 @@ const settingsOfLineages: Settings<LineagesConfig> = {
 }
 
 const sitesOfLineages: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 178, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
-  /* 1 */ { kind: 'assert', file, line: 183, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
-  /* 2 */ { kind: 'assign', file, line: 184, column: 9, text: 'top := Some(view.id)', field: 'top' },
-  /* 3 */ { kind: 'assign', file, line: 185, column: 9, text: 'last[node] := view.id', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 186, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
-  /* 5 */ { kind: 'assign', file, line: 187, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
-  /* 6 */ { kind: 'where', file, line: 189, column: 26, text: 'installedIn != Some(position.at)' },
-  /* 7 */ { kind: 'assign', file, line: 189, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
+  /* 0 */ { kind: 'when', file, line: 201, column: 10, text: 'group == ""', reason: 'it is a further group' },
+  /* 1 */ { kind: 'assert', file, line: 204, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
+  /* 2 */ { kind: 'assert', file, line: 209, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
+  /* 3 */ { kind: 'assign', file, line: 210, column: 9, text: 'top := Some(view.id)', field: 'top' },
+  /* 4 */ { kind: 'assign', file, line: 211, column: 9, text: 'last[node] := view.id', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 212, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
+  /* 6 */ { kind: 'assign', file, line: 213, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
+  /* 7 */ { kind: 'assert', file, line: 216, column: 28, text: 'cause == WasNotNamed or node not in last or last[node].lineage == winner.id.lineage' },
+  /* 8 */ { kind: 'if', file, line: 217, column: 12, text: 'installedIn != Some(position.at)' },
+  /* 9 */ { kind: 'assign', file, line: 217, column: 47, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
 ]
 
 const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
@@ -630,14 +770,14 @@ const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
 }
 
 /**
- * VS5: one lineage continues at a time, always from its latest view. This holds only in models whose exchanges always complete.
- * (spec/groups/properties.mu:167)
+ * VS5 and VS10, in the first group: one lineage continues at a time, always from its latest view, and evicts only processes of its own.
+ * This holds only in models whose exchanges always complete. (spec/groups/properties.mu:192)
  */
 export const Lineages: Machine<LineagesConfig, LineagesState> = {
   kind: 'monitor',
   name: 'Lineages',
   module: 'groups/properties',
-  hash: '62e627bcb3e3912fcccd422842d75b747995d8a5819caccf6d83761177946f7e',
+  hash: '27f951994227444766eb0ec7b091ce52060a5cd3f39bf1a49c0e52b92c6442b2',
   config: settingsOfLineages.fields,
   phases: [],
   state: rulesOfLineages.state,
@@ -657,7 +797,7 @@ export const Lineages: Machine<LineagesConfig, LineagesState> = {
 export interface StampOrderConfig {}
 
 export interface StampOrderState {
-  readonly last: SortedMap<NodeId, Position>
+  readonly last: SortedMap<Seat, Position>
   readonly armed: SortedSet<Named>
 }
 
@@ -668,7 +808,7 @@ type StampOrderWork = Work<StampOrderConfig, StampOrderState>
 /** The state before `start`. */
 function freshOfStampOrder(): StampOrderState {
   return {
-    last: emptyMap<NodeId, Position>(),
+    last: emptyMap<Seat, Position>(),
     armed: emptySet(),
   }
 }
@@ -690,29 +830,30 @@ function reactOfStampOrder(name: string): Reaction<StampOrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:200 */
-function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, node: NodeId): void {
+/** spec/groups/properties.mu:229 */
+function onPublishedOfStampOrder(x: StampOrderWork, { position, group }: Published, node: NodeId): void {
   const { state } = x
   x.assert(
     0,
     'inOrder',
     given(
-      get(state.last, node),
+      get(state.last, Seat$({ group, node })),
       it =>
         it === null
           ? true
           : same(it.at, position.at)
-              ? position.position === int(it.position + 1, '204:58')
+              ? position.position === int(it.position + 1, '233:58')
               : position.position === 1 && follows(position.at, it.at),
     ),
   )
-  state.last = x.wrote(1, put(state.last, node, position))
+  const key = Seat$({ group, node })
+  state.last = x.wrote(1, put(state.last, key, position))
 }
 
-/** spec/groups/properties.mu:209 */
+/** spec/groups/properties.mu:238 */
 function onUnrecordedOfStampOrder(x: StampOrderWork, node: NodeId): void {
   const { state } = x
-  state.last = x.wrote(2, dropKeys(state.last, setOf<NodeId>([node])))
+  state.last = x.wrote(2, keepPairs(state.last, (seat, p) => seat.node !== node))
 }
 
 const settingsOfStampOrder: Settings<StampOrderConfig> = {
@@ -722,14 +863,14 @@ const settingsOfStampOrder: Settings<StampOrderConfig> = {
 }
 
 const sitesOfStampOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 201, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
-  /* 1 */ { kind: 'assign', file, line: 207, column: 5, text: 'last[node] := position', field: 'last' },
-  /* 2 */ { kind: 'assign', file, line: 209, column: 27, text: 'last := last - { node }', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 230, column: 21, text: 'match get(last, Seat(group, node)) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
+  /* 1 */ { kind: 'assign', file, line: 236, column: 5, text: 'last[Seat(group, node)] := position', field: 'last' },
+  /* 2 */ { kind: 'assign', file, line: 238, column: 27, text: 'last := { seat: p for seat, p in last where seat.node != node }', field: 'last' },
 ]
 
 const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
   state: [
-    { name: 'last', shape: { kind: 'map', key: { kind: 'node' }, of: PositionShape }, durable: false },
+    { name: 'last', shape: { kind: 'map', key: SeatShape, of: PositionShape }, durable: false },
   ],
   fresh: freshOfStampOrder,
   react: reactOfStampOrder,
@@ -738,13 +879,13 @@ const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
 
 /**
  * VS7, VS8: a process receives all membership events in one order, from every source.
- * (spec/groups/properties.mu:196)
+ * (spec/groups/properties.mu:225)
  */
 export const StampOrder: Machine<StampOrderConfig, StampOrderState> = {
   kind: 'monitor',
   name: 'StampOrder',
   module: 'groups/properties',
-  hash: '78713030e05e35ff24b096dc097973e06f9a4b0d0ba0d40d268ad0aed444e64d',
+  hash: '3afd0747a35529b41b668320e2ce021a10021f828f6cde716ec252b2dbd8c11e',
   config: settingsOfStampOrder.fields,
   phases: [],
   state: rulesOfStampOrder.state,
@@ -764,8 +905,9 @@ export const StampOrder: Machine<StampOrderConfig, StampOrderState> = {
 export interface SameVerdictConfig {}
 
 export interface SameVerdictState {
-  readonly stamp: Stamp | null
-  readonly judged: SortedMap<NodeId, SortedSet<NodeId>>
+  /** For each group, the latest exchange, and whom each node considered foreign in it. */
+  readonly stamps: SortedMap<string, Stamp>
+  readonly verdicts: SortedMap<string, SortedMap<NodeId, SortedSet<NodeId>>>
   readonly armed: SortedSet<Named>
 }
 
@@ -776,8 +918,8 @@ type SameVerdictWork = Work<SameVerdictConfig, SameVerdictState>
 /** The state before `start`. */
 function freshOfSameVerdict(): SameVerdictState {
   return {
-    stamp: null,
-    judged: emptyMap<NodeId, SortedSet<NodeId>>(),
+    stamps: emptyMap<string, Stamp>(),
+    verdicts: emptyMap<string, SortedMap<NodeId, SortedSet<NodeId>>>(),
     armed: emptySet(),
   }
 }
@@ -785,8 +927,8 @@ function freshOfSameVerdict(): SameVerdictState {
 /** A state to write to. */
 function copyOfSameVerdict(state: SameVerdictState): Open<SameVerdictState> {
   return {
-    stamp: state.stamp,
-    judged: state.judged,
+    stamps: state.stamps,
+    verdicts: state.verdicts,
     armed: state.armed,
   }
 }
@@ -800,24 +942,23 @@ function reactOfSameVerdict(name: string): Reaction<SameVerdictWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:220 */
-function onJudged(x: SameVerdictWork, { at: at2, foreign }: Judged, node: NodeId): void {
+/** spec/groups/properties.mu:250 */
+function onJudged(x: SameVerdictWork, { at: at2, foreign, group }: Judged, node: NodeId): void {
   const { state } = x
-  if (x.asked(0, !same(state.stamp, at2))) {
-    state.judged = x.wrote(1, emptyMap<NodeId, SortedSet<NodeId>>())
+  if (x.asked(0, !same(get(state.stamps, group), at2))) {
+    state.verdicts = x.wrote(1, put(state.verdicts, group, emptyMap<NodeId, SortedSet<NodeId>>()))
   }
-  state.stamp = x.wrote(2, at2)
-  state.judged = x.wrote(3, put(state.judged, node, foreign))
+  state.stamps = x.wrote(2, put(state.stamps, group, at2))
+  state.verdicts = x.wrote(3, put(state.verdicts, group, put(valueAt(state.verdicts, group, '253:5'), node, foreign)))
+  const all = valueAt(state.verdicts, group, '254:15')
   x.assert(
     4,
     'symmetric',
-    pairs(state.judged).every(
-      ([a, theirs]) => pairs(state.judged).every(([b, others]) => has(theirs, b) === has(others, a))
-    ),
+    pairs(all).every(([a, theirs]) => pairs(all).every(([b, others]) => has(theirs, b) === has(others, a))),
   )
 }
 
-/** spec/groups/properties.mu:226 */
+/** spec/groups/properties.mu:257 */
 function onUnrecordedOfSameVerdict(x: SameVerdictWork, node: NodeId): void {
   x.ignore('the property holds of any selection of nodes')
 }
@@ -829,19 +970,23 @@ const settingsOfSameVerdict: Settings<SameVerdictConfig> = {
 }
 
 const sitesOfSameVerdict: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 221, column: 8, text: 'stamp != Some(at)' },
-  /* 1 */ { kind: 'assign', file, line: 221, column: 28, text: 'judged := {}', field: 'judged' },
-  /* 2 */ { kind: 'assign', file, line: 222, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
-  /* 3 */ { kind: 'assign', file, line: 223, column: 5, text: 'judged[node] := foreign', field: 'judged' },
-  /* 4 */ { kind: 'assert', file, line: 224, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
+  /* 0 */ { kind: 'if', file, line: 251, column: 8, text: 'get(stamps, group) != Some(at)' },
+  /* 1 */ { kind: 'assign', file, line: 251, column: 41, text: 'verdicts[group] := {}', field: 'verdicts' },
+  /* 2 */ { kind: 'assign', file, line: 252, column: 5, text: 'stamps[group] := at', field: 'stamps' },
+  /* 3 */ { kind: 'assign', file, line: 253, column: 5, text: 'verdicts[group][node] := foreign', field: 'verdicts' },
+  /* 4 */ { kind: 'assert', file, line: 255, column: 23, text: 'forall a, theirs in all: forall b, others in all: (b in theirs) == (a in others)' },
 ]
 
 const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
   state: [
-    { name: 'stamp', shape: { kind: 'option', of: StampShape }, durable: false },
+    { name: 'stamps', shape: { kind: 'map', key: { kind: 'text' }, of: StampShape }, durable: false },
     {
-      name: 'judged',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      name: 'verdicts',
+      shape: {
+        kind: 'map',
+        key: { kind: 'text' },
+        of: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      },
       durable: false,
     },
   ],
@@ -850,12 +995,12 @@ const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
   draft: (before, write) => produce<SameVerdictState, Open<SameVerdictState>>(before, write),
 }
 
-/** VS9: if one node considers another foreign, the reverse holds too. (spec/groups/properties.mu:215) */
+/** VS9: if one node considers another foreign, the reverse holds too. (spec/groups/properties.mu:244) */
 export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
   kind: 'monitor',
   name: 'SameVerdict',
   module: 'groups/properties',
-  hash: 'c96080d4fcfca305ad68f09705193c8613ffbf60d7b960578cc2e08b05e3d5f9',
+  hash: '54c999aaa519bc3540fbc589e7834fbb04ae2d600696921ab6117f4af23e8379',
   config: settingsOfSameVerdict.fields,
   phases: [],
   state: rulesOfSameVerdict.state,
@@ -875,7 +1020,7 @@ export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
 export interface OutstandingConfig {}
 
 export interface OutstandingState {
-  readonly outstanding: SortedMap<NodeId, List<string>>
+  readonly unconfirmed: SortedMap<Seat, List<string>>
   readonly armed: SortedSet<Named>
 }
 
@@ -886,7 +1031,7 @@ type OutstandingWork = Work<OutstandingConfig, OutstandingState>
 /** The state before `start`. */
 function freshOfOutstanding(): OutstandingState {
   return {
-    outstanding: emptyMap<NodeId, List<string>>(),
+    unconfirmed: emptyMap<Seat, List<string>>(),
     armed: emptySet(),
   }
 }
@@ -894,7 +1039,7 @@ function freshOfOutstanding(): OutstandingState {
 /** A state to write to. */
 function copyOfOutstanding(state: OutstandingState): Open<OutstandingState> {
   return {
-    outstanding: state.outstanding,
+    unconfirmed: state.unconfirmed,
     armed: state.armed,
   }
 }
@@ -905,38 +1050,54 @@ function reactOfOutstanding(name: string): Reaction<OutstandingWork> {
     .with('start', () => () => {})
     .with('ToGroup', () => (x, { body, at }) => onToGroup(x, body as ToGroup, at))
     .with('Received', () => (x, { body, at }) => onReceivedOfOutstanding(x, body as Received, at))
-    .with('Dropped', () => (x, { at }) => onDropped(x, at))
+    .with('Dropped', () => (x, { body, at }) => onDropped(x, body as Dropped, at))
     .with('crash', () => (x, { at }) => onCrashOfOutstanding(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:234 */
-function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): void {
+/** spec/groups/properties.mu:268 */
+function onToGroup(x: OutstandingWork, { body: body2, group }: ToGroup, node: NodeId): void {
   const { state } = x
-  state.outstanding = x.wrote(
+  const key = Seat$({ group, node })
+  state.unconfirmed = x.wrote(
     0,
-    put(state.outstanding, node, append(get(state.outstanding, node) ?? List.of<string>(), body2)),
+    put(state.unconfirmed, key, append(get(state.unconfirmed, Seat$({ group, node })) ?? List.of<string>(), body2)),
   )
 }
 
-/** spec/groups/properties.mu:235 */
-function onReceivedOfOutstanding(x: OutstandingWork, { from: from2, body: body2 }: Received, node: NodeId): void {
+/** spec/groups/properties.mu:271 */
+function onReceivedOfOutstanding(
+  x: OutstandingWork,
+  { from: from2, body: body2, group }: Received,
+  node: NodeId,
+): void {
   const { state } = x
   if (!x.asked(1, from2 === node)) return x.refuse(1)
-  x.assert(2, 'inTurn', first(get(state.outstanding, node) ?? List.of<string>()) === body2)
-  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '238:31'), 1)))
+  const bodies = get(state.unconfirmed, Seat$({ group, node })) ?? List.of<string>()
+  x.assert(2, 'inTurn', first(bodies) === body2)
+  const key = Seat$({ group, node })
+  state.unconfirmed = x.wrote(3, put(state.unconfirmed, key, drop(bodies, 1)))
 }
 
-/** spec/groups/properties.mu:240 */
-function onDropped(x: OutstandingWork, node: NodeId): void {
+/** spec/groups/properties.mu:277 */
+function onDropped(x: OutstandingWork, { group }: Dropped, node: NodeId): void {
   const { state } = x
-  state.outstanding = x.wrote(4, dropKeys(state.outstanding, setOf<NodeId>([node])))
+  state.unconfirmed = x.wrote(4, dropKeys(state.unconfirmed, setOf<Seat>([Seat$({ group, node })])))
 }
 
-/** spec/groups/properties.mu:241 */
+/** spec/groups/properties.mu:278 */
 function onCrashOfOutstanding(x: OutstandingWork, node: NodeId): void {
   const { state } = x
-  state.outstanding = x.wrote(5, dropKeys(state.outstanding, setOf<NodeId>([node])))
+  state.unconfirmed = x.wrote(5, keepPairs(state.unconfirmed, (seat, bodies) => seat.node !== node))
+}
+
+/** The first group, as properties read it. (spec/groups/properties.mu:266) */
+function outstanding({ state }: OutstandingReading): SortedMap<NodeId, List<string>> {
+  return mapOf<NodeId, List<string>>(
+    pairs(state.unconfirmed).filter(([seat, bodies]) => seat.group === '').map(
+      ([seat, bodies]) => [seat.node, bodies] as const
+    ),
+  )
 }
 
 const settingsOfOutstanding: Settings<OutstandingConfig> = {
@@ -946,19 +1107,19 @@ const settingsOfOutstanding: Settings<OutstandingConfig> = {
 }
 
 const sitesOfOutstanding: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 234, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
-  /* 1 */ { kind: 'when', file, line: 236, column: 10, text: 'from == node' },
-  /* 2 */ { kind: 'assert', file, line: 237, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
-  /* 3 */ { kind: 'assign', file, line: 238, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 240, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
-  /* 5 */ { kind: 'assign', file, line: 241, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 0 */ { kind: 'assign', file, line: 269, column: 5, text: 'unconfirmed[Seat(group, node)] := append(get(unconfirmed, Seat(group, node)) ?? [], body)', field: 'unconfirmed' },
+  /* 1 */ { kind: 'when', file, line: 272, column: 10, text: 'from == node' },
+  /* 2 */ { kind: 'assert', file, line: 274, column: 20, text: 'first(bodies) == Some(body)' },
+  /* 3 */ { kind: 'assign', file, line: 275, column: 5, text: 'unconfirmed[Seat(group, node)] := drop(bodies, 1)', field: 'unconfirmed' },
+  /* 4 */ { kind: 'assign', file, line: 277, column: 31, text: 'unconfirmed := unconfirmed - { Seat(group, node) }', field: 'unconfirmed' },
+  /* 5 */ { kind: 'assign', file, line: 279, column: 5, text: 'unconfirmed := { seat: bodies for seat, bodies in unconfirmed where seat.node != node }', field: 'unconfirmed' },
 ]
 
 const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
   state: [
     {
-      name: 'outstanding',
-      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'text' } } },
+      name: 'unconfirmed',
+      shape: { kind: 'map', key: SeatShape, of: { kind: 'list', of: { kind: 'text' } } },
       durable: false,
     },
   ],
@@ -969,13 +1130,13 @@ const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
 
 /**
  * VS6: each message that a process sends is delivered, still pending, or reported as dropped.
- * (spec/groups/properties.mu:230)
+ * (spec/groups/properties.mu:261)
  */
 export const Outstanding: Machine<OutstandingConfig, OutstandingState> = {
   kind: 'monitor',
   name: 'Outstanding',
   module: 'groups/properties',
-  hash: 'ef7cd66663cae27b7314cc4daee992bbd2125b74f0d8da126929f71951aa8752',
+  hash: '56110c863626e1cd89d209dfb6c3e99b056ce64790a312a7dd0a9d5f27aaf91a',
   config: settingsOfOutstanding.fields,
   phases: [],
   state: rulesOfOutstanding.state,

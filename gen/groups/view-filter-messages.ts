@@ -19,35 +19,41 @@ import {
 /**
  * The types and signals of `ViewFilter`. The messages that filters exchange are declared in `totem/types`.
  * `groups/view-filter` describes the *exchange* of reports, and defines *dirty* (having state), *part* and *lineage*.
+ * A signal without a `group` concerns the filter's *first* group, whose key is the empty text.
  */
 
-/** Why no view is installed. (spec/groups/view-filter-messages.mu:7) */
-export type Reason = 'NoQuorum' | 'SeveralDirty' | 'Behind' | 'Unfenced' | 'Nobody'
+/** Why no view is installed. (spec/groups/view-filter-messages.mu:8) */
+export type Reason = 'NoQuorum' | 'SeveralDirty' | 'Behind' | 'Unfenced' | 'Nobody' | 'Superseded'
 
-/** spec/groups/view-filter-messages.mu:18 */
+/** spec/groups/view-filter-messages.mu:21 */
 export type Outcome =
   | Rec & { readonly kind: 'Waits'; readonly reason: Reason }
   | Rec & { readonly kind: 'Goes'; readonly view: View }
 
-/** Why a dirty process is evicted. (spec/groups/view-filter-messages.mu:21) */
+/** Why a dirty process is evicted. (spec/groups/view-filter-messages.mu:24) */
 export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
 
 /**
  * `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
- * (spec/groups/view-filter-messages.mu:30)
+ * (spec/groups/view-filter-messages.mu:33)
  */
-export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage }
+export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:31 */
-export type Heard = Rec & { readonly kind: 'Heard'; readonly message: GroupMessage; readonly from: NodeId }
+/** spec/groups/view-filter-messages.mu:34 */
+export type Heard = Rec & {
+  readonly kind: 'Heard'
+  readonly message: GroupMessage
+  readonly from: NodeId
+  readonly group: string
+}
 
 /**
  * From the ring, in order with deliveries: the transitional configuration, and then the regular one.
- * (spec/groups/view-filter-messages.mu:33)
+ * (spec/groups/view-filter-messages.mu:36)
  */
 export type CameAlong = Rec & { readonly kind: 'CameAlong'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/groups/view-filter-messages.mu:34 */
+/** spec/groups/view-filter-messages.mu:37 */
 export type RingInstalled = Rec & {
   readonly kind: 'RingInstalled'
   readonly ring: Ring
@@ -56,49 +62,56 @@ export type RingInstalled = Rec & {
 
 /**
  * From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
- * (spec/groups/view-filter-messages.mu:36)
+ * (spec/groups/view-filter-messages.mu:39)
  */
 export type Quorum = Rec & { readonly kind: 'Quorum'; readonly ring: Ring; readonly quorate: boolean }
 
-/** From the process: send this to the group. (spec/groups/view-filter-messages.mu:39) */
-export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string }
+/** From the process: send this to the group. (spec/groups/view-filter-messages.mu:42) */
+export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string; readonly group: string }
 
 /**
  * From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
- * (spec/groups/view-filter-messages.mu:41)
+ * (spec/groups/view-filter-messages.mu:44)
  */
-export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup' }
+export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup'; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:42 */
-export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId }
+/** spec/groups/view-filter-messages.mu:45 */
+export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:43 */
-export type Restarted = Rec & { readonly kind: 'Restarted' }
+/** spec/groups/view-filter-messages.mu:46 */
+export type Restarted = Rec & { readonly kind: 'Restarted'; readonly group: string }
 
 /**
  * To the service that represents the process: the process has left the group.
- * (spec/groups/view-filter-messages.mu:45)
+ * (spec/groups/view-filter-messages.mu:48)
  */
-export type Gone = Rec & { readonly kind: 'Gone' }
+export type Gone = Rec & { readonly kind: 'Gone'; readonly group: string }
 
 /**
- * From the administrator or from fencing: the part that contains this node continues.
- * (spec/groups/view-filter-messages.mu:47)
+ * From the administrator: the part that contains this node continues.
+ * (spec/groups/view-filter-messages.mu:50)
  */
-export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId }
+export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId; readonly group: string }
 
-/** To the process: a message of the view that is installed. (spec/groups/view-filter-messages.mu:50) */
+/**
+ * From the controller: these absent nodes were fenced or have shut down, since they were last in a ring with this node.
+ * (spec/groups/view-filter-messages.mu:52)
+ */
+export type NodesDown = Rec & { readonly kind: 'NodesDown'; readonly nodes: SortedSet<NodeId> }
+
+/** To the process: a message of the view that is installed. (spec/groups/view-filter-messages.mu:55) */
 export type Received = Rec & {
   readonly kind: 'Received'
   readonly view: ViewId
   readonly body: string
   readonly from: NodeId
+  readonly group: string
 }
 
-/** To the process: these messages were not sent and will not be. (spec/groups/view-filter-messages.mu:52) */
-export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string> }
+/** To the process: these messages were not sent and will not be. (spec/groups/view-filter-messages.mu:57) */
+export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string>; readonly group: string }
 
-/** A membership event for the process. (spec/groups/view-filter-messages.mu:55) */
+/** A membership event for the process. (spec/groups/view-filter-messages.mu:60) */
 export type Event =
   | Rec & { readonly kind: 'Nodes'; readonly members: SortedSet<NodeId> }
   | Rec & { readonly kind: 'QuorumIs'; readonly quorate: boolean }
@@ -106,22 +119,32 @@ export type Event =
   | Rec & { readonly kind: 'Blocks'; readonly reason: Reason }
   | Rec & { readonly kind: 'Evicts'; readonly view: View; readonly cause: Cause }
 
-/** spec/groups/view-filter-messages.mu:61 */
+/** spec/groups/view-filter-messages.mu:66 */
 export type Position = Rec & { readonly at: Stamp; readonly position: number }
 
 /**
  * To the process: a membership event, numbered in one order across all sources: from 1 within each exchange.
- * (spec/groups/view-filter-messages.mu:63)
+ * (spec/groups/view-filter-messages.mu:68)
  */
-export type Published = Rec & { readonly kind: 'Published'; readonly position: Position; readonly event: Event }
+export type Published = Rec & {
+  readonly kind: 'Published'
+  readonly position: Position
+  readonly event: Event
+  readonly group: string
+}
 
 /**
  * For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
- * (spec/groups/view-filter-messages.mu:65)
+ * (spec/groups/view-filter-messages.mu:70)
  */
-export type Judged = Rec & { readonly kind: 'Judged'; readonly at: Stamp; readonly foreign: SortedSet<NodeId> }
+export type Judged = Rec & {
+  readonly kind: 'Judged'
+  readonly at: Stamp
+  readonly foreign: SortedSet<NodeId>
+  readonly group: string
+}
 
-/** A quorum result that is held until its ring is installed. (spec/groups/view-filter-messages.mu:74) */
+/** A quorum result that is held until its ring is installed. (spec/groups/view-filter-messages.mu:82) */
 export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
 
 export const ReasonShape: EnumShape = {
@@ -133,6 +156,7 @@ export const ReasonShape: EnumShape = {
     { name: 'Behind', fields: [] },
     { name: 'Unfenced', fields: [] },
     { name: 'Nobody', fields: [] },
+    { name: 'Superseded', fields: [] },
   ],
 }
 
@@ -155,14 +179,18 @@ export const CastShape: RecordShape = {
   kind: 'record',
   name: 'Cast',
   tag: true,
-  fields: [{ name: 'message', shape: GroupMessageShape }],
+  fields: [{ name: 'message', shape: GroupMessageShape }, { name: 'group', shape: { kind: 'text' } }],
 }
 
 export const HeardShape: RecordShape = {
   kind: 'record',
   name: 'Heard',
   tag: true,
-  fields: [{ name: 'message', shape: GroupMessageShape }, { name: 'from', shape: { kind: 'node' } }],
+  fields: [
+    { name: 'message', shape: GroupMessageShape },
+    { name: 'from', shape: { kind: 'node' } },
+    { name: 'group', shape: { kind: 'text' } },
+  ],
 }
 
 export const CameAlongShape: RecordShape = {
@@ -190,27 +218,49 @@ export const ToGroupShape: RecordShape = {
   kind: 'record',
   name: 'ToGroup',
   tag: true,
-  fields: [{ name: 'body', shape: { kind: 'text' } }],
+  fields: [{ name: 'body', shape: { kind: 'text' } }, { name: 'group', shape: { kind: 'text' } }],
 }
 
-export const LeaveGroupShape: RecordShape = { kind: 'record', name: 'LeaveGroup', tag: true, fields: [] }
+export const LeaveGroupShape: RecordShape = {
+  kind: 'record',
+  name: 'LeaveGroup',
+  tag: true,
+  fields: [{ name: 'group', shape: { kind: 'text' } }],
+}
 
 export const ReturnsShape: RecordShape = {
   kind: 'record',
   name: 'Returns',
   tag: true,
-  fields: [{ name: 'known', shape: ViewIdShape }],
+  fields: [{ name: 'known', shape: ViewIdShape }, { name: 'group', shape: { kind: 'text' } }],
 }
 
-export const RestartedShape: RecordShape = { kind: 'record', name: 'Restarted', tag: true, fields: [] }
+export const RestartedShape: RecordShape = {
+  kind: 'record',
+  name: 'Restarted',
+  tag: true,
+  fields: [{ name: 'group', shape: { kind: 'text' } }],
+}
 
-export const GoneShape: RecordShape = { kind: 'record', name: 'Gone', tag: true, fields: [] }
+export const GoneShape: RecordShape = {
+  kind: 'record',
+  name: 'Gone',
+  tag: true,
+  fields: [{ name: 'group', shape: { kind: 'text' } }],
+}
 
 export const NameShape: RecordShape = {
   kind: 'record',
   name: 'Name',
   tag: true,
-  fields: [{ name: 'winner', shape: { kind: 'node' } }],
+  fields: [{ name: 'winner', shape: { kind: 'node' } }, { name: 'group', shape: { kind: 'text' } }],
+}
+
+export const NodesDownShape: RecordShape = {
+  kind: 'record',
+  name: 'NodesDown',
+  tag: true,
+  fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
 export const ReceivedShape: RecordShape = {
@@ -221,6 +271,7 @@ export const ReceivedShape: RecordShape = {
     { name: 'view', shape: ViewIdShape },
     { name: 'body', shape: { kind: 'text' } },
     { name: 'from', shape: { kind: 'node' } },
+    { name: 'group', shape: { kind: 'text' } },
   ],
 }
 
@@ -228,7 +279,10 @@ export const DroppedShape: RecordShape = {
   kind: 'record',
   name: 'Dropped',
   tag: true,
-  fields: [{ name: 'bodies', shape: { kind: 'list', of: { kind: 'text' } } }],
+  fields: [
+    { name: 'bodies', shape: { kind: 'list', of: { kind: 'text' } } },
+    { name: 'group', shape: { kind: 'text' } },
+  ],
 }
 
 export const EventShape: EnumShape = {
@@ -254,14 +308,22 @@ export const PublishedShape: RecordShape = {
   kind: 'record',
   name: 'Published',
   tag: true,
-  fields: [{ name: 'position', shape: PositionShape }, { name: 'event', shape: EventShape }],
+  fields: [
+    { name: 'position', shape: PositionShape },
+    { name: 'event', shape: EventShape },
+    { name: 'group', shape: { kind: 'text' } },
+  ],
 }
 
 export const JudgedShape: RecordShape = {
   kind: 'record',
   name: 'Judged',
   tag: true,
-  fields: [{ name: 'at', shape: StampShape }, { name: 'foreign', shape: { kind: 'set', of: { kind: 'node' } } }],
+  fields: [
+    { name: 'at', shape: StampShape },
+    { name: 'foreign', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'group', shape: { kind: 'text' } },
+  ],
 }
 
 export const EarlyShape: RecordShape = {
@@ -271,9 +333,12 @@ export const EarlyShape: RecordShape = {
   fields: [{ name: 'ring', shape: RingShape }, { name: 'quorate', shape: { kind: 'bool' } }],
 }
 
+/** The limit on the groups in which a node takes part at one time. */
+export const mostViewGroups: number = 1000
+
 /**
  * Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
- * (spec/groups/view-filter-messages.mu:68)
+ * (spec/groups/view-filter-messages.mu:76)
  */
 export function later(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq !== b.lineage.ring.seq

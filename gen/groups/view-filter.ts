@@ -5,23 +5,22 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
+  among,
   append,
   drop,
+  dropKeys,
   emptyMap,
   emptySet,
-  first,
   get,
   given,
   has,
   intersect,
   keysOf,
-  only,
   pairs,
   put,
   size,
   subset,
   union,
-  valuesOf,
   without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
@@ -38,12 +37,21 @@ import {
 import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
+  type Exchange,
+  foreignTo,
+  idOf,
+  isEligible,
+  mustDiscard,
+  outcomeOf,
+  supersededBy,
+  whyNot,
+} from '../groups/view-filter-decision.ts'
+import {
   type CameAlong,
   CameAlongShape,
   type Cast,
   CastShape,
   type Cause,
-  CauseShape,
   type Dropped,
   DroppedShape,
   type Early,
@@ -59,14 +67,14 @@ import {
   LeaveGroupShape,
   type Name,
   NameShape,
-  type Outcome,
+  type NodesDown,
+  NodesDownShape,
   type Position,
   type Published,
   PublishedShape,
   type Quorum,
   QuorumShape,
   type Reason,
-  ReasonShape,
   type Received,
   ReceivedShape,
   type Restarted,
@@ -78,48 +86,55 @@ import {
   type ToGroup,
   ToGroupShape,
   later,
+  mostViewGroups,
 } from '../groups/view-filter-messages.ts'
+import {
+  type Filter,
+  FilterShape,
+  type FilterStage,
+  type UnsavedView,
+  UnsavedViewShape,
+  isInView,
+  newFilter,
+} from '../groups/view-filter-state.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type GroupMessage,
   type Memory,
   MemoryShape,
   type Report,
-  ReportShape,
   type Ring,
+  RingShape,
   type Stamp,
-  StampShape,
   type Standing,
-  StandingShape,
   type View,
   type ViewId,
-  ViewShape,
 } from '../totem/types.ts'
 
 /**
- * Virtual synchrony over extended virtual synchrony: a filter between the ring and a group of stateful processes.
+ * Virtual synchrony over extended virtual synchrony: a filter between the ring and groups of stateful processes.
  *
  * Extended virtual synchrony merges partitions, but replicated state cannot be merged. A process is *dirty* if it has state, and
  * *clean* otherwise. Its *company* is the set of nodes that were with it in every ring since its view was installed. Dirty processes
  * with the same view and company form a *part*. At most one part continues, clean processes join it, and all other dirty processes are
  * evicted and must restart. If no part can be chosen safely, the group blocks and reports why. A *lineage* is a sequence of views that
- * continue one state, numbered by *generation*.
+ * continue one state, numbered by *generation*. A dirty process of another lineage is *superseded*: it stays out, but keeps its state.
  *
  * A dirty process has the standing `Active`. An *incarnation* is one start of a process. A *round* is one exchange of reports on a ring,
  * and a *stamp* is a ring id with a round number.
  *
  * Messages. Filters multicast `GroupMessage`s: `State` (a node's report), `Ready` (the next view is stored), `Named` (an
- * administrator's choice of part), `Enters`, `Leaves` and `App` (application data). The signals are declared in
+ * administrator's choice of part), `Down` (fenced nodes), `Enters`, `Leaves` and `App` (application data). The signals are declared in
  * `groups/view-filter-messages`.
  *
- * A normal run:
+ * Each group has a `Filter` of its own. A normal run:
  *
- * 1. A ring is installed, or a process enters or leaves. The filter enters `Exchanging`.
+ * 1. A ring is installed, or a process enters or leaves. The filter enters `Reporting`.
  * 2. Once it knows whether the ring is quorate, each node multicasts `State`. The report carries that result, so all members decide at
  * the same point of the total order.
- * 3. With all reports delivered, each node computes `outcome` (in the part `groups/view-filter-decision`). It enters `Blocked`, or
- * stores the next view in `memory`, multicasts `Ready` and enters `Installing`.
- * 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Stable`.
+ * 3. With all reports delivered, each node computes the outcome (`groups/view-filter-decision`). It enters `Halted`, or
+ * stores the next view, multicasts `Ready` and enters `Storing`.
+ * 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Running`.
  *
  * Invariants. `groups/properties` states VS1 to VS9: in short, all dirty processes of a view come from one previous view,
  * in which they received the same messages.
@@ -133,59 +148,72 @@ import {
  * (mutant LastRingIsEnough).
  * - All members store a view before any installs it (mutant InstallsAtOnce), and a sole part does not continue if a node remembers a
  * later view (mutant NoMemory). Otherwise a stale node that meets only restarted ones could reuse a generation or revive an old state.
+ * - A node takes part in a further group from the first message of that group on a ring. All members deliver that message at the same
+ * point, so they count the same rounds. A group without processes costs nothing on later rings, but its stored view stays.
  * - A lineage is identified by the stamp of its first view. A node id and incarnation would not do, because a node may start two
  * lineages in one incarnation. If an administrator chooses a part although a later view exists, that part starts a new lineage.
  *
  * Limits. Incarnation numbers come from a counter on disk, and are not random. Unlike dlm_controld, the filter never chooses a part by
  * its size, because size alone is not safe. No view is installed without quorum. State transfer is left to the application, and starts
- * at the view that lists a process in `joined`. A loss of quorum without a new ring or round takes effect with the next one. A filter
- * serves one group. A paused node is treated as a slow one.
+ * at the view that lists a process in `joined`. A loss of quorum without a new ring or round takes effect with the next one. A
+ * paused node is treated as a slow one.
  */
 
 const file = 'spec/groups/view-filter.mu'
-const { int, itemAt, min, valueAt } = partialOps(file)
+const { int, itemAt, valueAt } = partialOps(file)
 
 const Ring$ = maker<Ring>('rep', 'seq')
-const Stamp$ = maker<Stamp>('ring', 'round')
-const Ready$ = maker<GroupMessage>('kind', 'at')
-const Cast$ = maker<Cast>('kind', 'message')
-const Nodes$ = maker<Event>('kind', 'members')
-const Early$ = maker<Early>('ring', 'quorate')
-const Dropped$ = maker<Dropped>('kind', 'bodies')
-const App$ = maker<GroupMessage>('kind', 'view', 'body')
-const Leaves$ = maker<GroupMessage>('kind', 'incarnation')
-const View$ = maker<View>('id', 'members', 'joined', 'left')
 const Enters$ = maker<GroupMessage>('kind')
+const Cast$ = maker<Cast>('kind', 'message', 'group')
+const View$ = maker<View>('id', 'members', 'joined', 'left')
+const Leaves$ = maker<GroupMessage>('kind', 'incarnation')
+const App$ = maker<GroupMessage>('kind', 'view', 'body')
+const Dropped$ = maker<Dropped>('kind', 'bodies', 'group')
+const Ready$ = maker<GroupMessage>('kind', 'at')
+const Early$ = maker<Early>('ring', 'quorate')
 const Named$ = maker<GroupMessage>('kind', 'at', 'winner')
+const Gone$ = maker<Gone>('kind', 'group')
+const Received$ = maker<Received>('kind', 'view', 'body', 'from', 'group')
 const Position$ = maker<Position>('at', 'position')
-const Published$ = maker<Published>('kind', 'position', 'event')
+const Published$ = maker<Published>('kind', 'position', 'event', 'group')
+const Reporting$ = maker<FilterStage>('kind')
+const Exchange$ = maker<Exchange>('at', 'reports', 'named', 'down', 'witnessed')
 const Report$ = maker<Report>('at', 'incarnation', 'standing', 'view', 'company', 'memory', 'quorate', 'steady')
 const State$ = maker<GroupMessage>('kind', 'report')
-const Judged$ = maker<Judged>('kind', 'at', 'foreign')
+const Down$ = maker<GroupMessage>('kind', 'at', 'nodes', 'witnessed')
+const Judged$ = maker<Judged>('kind', 'at', 'foreign', 'group')
+const Halted$ = maker<FilterStage>('kind', 'reason')
 const Blocks$ = maker<Event>('kind', 'reason')
+const Storing$ = maker<FilterStage>('kind', 'coming', 'ready', 'cause', 'superseded')
 const Memory$ = maker<Memory>('view', 'members', 'included')
+const UnsavedView$ = maker<UnsavedView>('group', 'at')
 const AwaitSave$ = maker<AwaitSave>('kind', 'owner', 'number')
 const Installs$ = maker<Event>('kind', 'view')
 const Evicts$ = maker<Event>('kind', 'view', 'cause')
+const Stamp$ = maker<Stamp>('ring', 'round')
+const Nodes$ = maker<Event>('kind', 'members')
 const QuorumIs$ = maker<Event>('kind', 'quorate')
-const Gone$ = maker<Gone>('kind')
-const Received$ = maker<Received>('kind', 'view', 'body', 'from')
-const Waits$ = maker<Outcome>('kind', 'reason')
-const Goes$ = maker<Outcome>('kind', 'view')
-const ViewId$ = maker<ViewId>('lineage', 'generation')
+const Running$ = maker<FilterStage>('kind', 'id', 'nodes', 'superseded')
+const Ringless$ = maker<FilterStage>('kind')
+
+const Standing$Clean$Active = setOf<Standing>(['Clean', 'Active'])
 
 export type ViewFilterPhase = 'Waiting' | 'Exchanging' | 'Installing' | 'Stable' | 'Blocked'
 
 export interface ViewFilterConfig {
-  /** Whether this node has a group with views. */
+  /** Whether this node has a first group, in which it takes part from its start. */
   readonly enabled: boolean
+  /** The name of the first group. A stored view stays with its name when this changes. */
+  readonly firstName: string
+  /** Whether this node takes part in further groups. Daemons set this. */
+  readonly opens: boolean
   /** The nodes that take part in the exchange, with or without a process. The default is every node of the ring. */
   readonly participants: SortedSet<NodeId> | null
-  /** Whether a process is in the group from the start of the node. Otherwise it joins explicitly. */
+  /** Whether a process is in the first group from the start of the node. Otherwise it joins explicitly. */
   readonly present: boolean
   /**
-   * Whether at most one partition can be quorate. If not, as with two_node, the group blocks while a member of the latest view is
-   * absent, until `NameWinner` confirms that it was fenced.
+   * Whether at most one partition can be quorate. If not, as with two_node, a group blocks while a member of its latest view is
+   * absent, until `NodesDown` or `NameWinner`.
    */
   readonly uniqueQuorum: boolean
   /** Whether `Ready` waits for the save of its view (see `totem/saves`). Daemons set this. */
@@ -194,40 +222,36 @@ export interface ViewFilterConfig {
 
 export interface ViewFilterState {
   readonly phase: ViewFilterPhase
+  /** The latest incarnation of any group's process. */
   readonly incarnation: number
-  /** The last view that an exchange decided on this node, whether or not it was installed. */
+  /** The last view that an exchange of the first group decided on this node, whether or not it was installed. */
   readonly memory: Memory | null
-  /** The current ring and round. */
-  readonly at: Stamp
+  /** The name of the group that `memory` belongs to. */
+  readonly memoryOwner: string
+  /** The same for all other groups. */
+  readonly memories: SortedMap<string, Memory>
+  readonly filters: SortedMap<string, Filter>
+  /** The current ring, all its nodes, and those that take part. */
+  readonly filterRing: Ring
+  readonly ringNodes: SortedSet<NodeId>
   readonly members: SortedSet<NodeId>
   /** Whether the current ring is quorate, or `None` while that is unknown. */
   readonly verdict: boolean | null
   /** A quorum result that arrived before its ring. */
   readonly early: Early | null
-  readonly standing: Standing
-  readonly view: View | null
-  /** The nodes that were with this node in every ring since its view was installed. */
-  readonly company: SortedSet<NodeId>
-  /** Every ring since the view was installed is known to have been quorate. */
-  readonly steady: boolean
   /**
    * True between the transitional and the regular configuration. Deliveries still belong to the old view, and new messages wait.
    */
   readonly closing: boolean
-  /** The process's messages that have not been delivered back to this node yet. */
-  readonly pending: List<string>
-  /** The number of membership events published in this round. */
-  readonly position: number
   /** The exchanges whose view is being saved, oldest first. */
-  readonly unsavedViews: List<Stamp>
-  readonly reports: SortedMap<NodeId, Report>
-  /** The node whose part an administrator or fencer has chosen to continue. */
-  readonly named: NodeId | null
-  readonly reason: Reason
-  readonly next: View | null
-  readonly ready: SortedSet<NodeId>
-  /** The cause to report if this node's process is evicted. */
-  readonly cause: Cause
+  readonly unsavedViews: List<UnsavedView>
+  /** The absent nodes that are known on this ring to be fenced or shut down. */
+  readonly downNodes: SortedSet<NodeId>
+  /**
+   * Unless quorum is unique: the groups whose latest view this daemon has stored. A rival cannot have continued such a view, because
+   * it would have had to fence this node first.
+   */
+  readonly witnessedGroups: SortedSet<string>
   readonly armed: SortedSet<Named>
 }
 
@@ -241,24 +265,20 @@ function fresh({ config, self }: ViewFilterGiven): ViewFilterState {
     phase: 'Waiting',
     incarnation: 0,
     memory: null,
-    at: Stamp$({ ring: Ring$({ rep: self, seq: 0 }), round: 0 }),
+    memoryOwner: '',
+    memories: emptyMap<string, Memory>(),
+    filters: config.enabled
+      ? mapOf<string, Filter>([['', newFilter(Ring$({ rep: self, seq: 0 }), config.present ? 'Clean' : 'Left')]])
+      : emptyMap<string, Filter>(),
+    filterRing: Ring$({ rep: self, seq: 0 }),
+    ringNodes: emptySet<NodeId>(),
     members: emptySet<NodeId>(),
     verdict: null,
     early: null,
-    standing: config.present ? 'Clean' : 'Left',
-    view: null,
-    company: emptySet<NodeId>(),
-    steady: false,
     closing: false,
-    pending: List.of<string>(),
-    position: 0,
-    unsavedViews: List.of<Stamp>(),
-    reports: emptyMap<NodeId, Report>(),
-    named: null,
-    reason: 'Nobody',
-    next: null,
-    ready: emptySet<NodeId>(),
-    cause: 'WasBehind',
+    unsavedViews: List.of<UnsavedView>(),
+    downNodes: emptySet<NodeId>(),
+    witnessedGroups: emptySet<string>(),
     armed: emptySet(),
   }
 }
@@ -269,117 +289,233 @@ function copy(state: ViewFilterState): Open<ViewFilterState> {
     phase: state.phase,
     incarnation: state.incarnation,
     memory: state.memory,
-    at: state.at,
+    memoryOwner: state.memoryOwner,
+    memories: state.memories,
+    filters: state.filters,
+    filterRing: state.filterRing,
+    ringNodes: state.ringNodes,
     members: state.members,
     verdict: state.verdict,
     early: state.early,
-    standing: state.standing,
-    view: state.view,
-    company: state.company,
-    steady: state.steady,
     closing: state.closing,
-    pending: state.pending,
-    position: state.position,
     unsavedViews: state.unsavedViews,
-    reports: state.reports,
-    named: state.named,
-    reason: state.reason,
-    next: state.next,
-    ready: state.ready,
-    cause: state.cause,
+    downNodes: state.downNodes,
+    witnessedGroups: state.witnessedGroups,
     armed: state.armed,
   }
-}
-
-/** Fields that are tied to other phases go back to what they were at first; whether any was not there. */
-function settle(state: Open<ViewFilterState>, first: ViewFilterState): boolean {
-  const { phase } = state
-  let settled = false
-  if (phase !== 'Exchanging' && phase !== 'Blocked' && phase !== 'Installing' && !same(state.reports, first.reports)) {
-    state.reports = first.reports
-    settled = true
-  }
-  if (phase !== 'Exchanging' && phase !== 'Blocked' && !same(state.named, first.named)) {
-    state.named = first.named
-    settled = true
-  }
-  if (phase !== 'Blocked' && !same(state.reason, first.reason)) {
-    state.reason = first.reason
-    settled = true
-  }
-  if (phase !== 'Installing' && !same(state.next, first.next)) {
-    state.next = first.next
-    settled = true
-  }
-  if (phase !== 'Installing' && !same(state.ready, first.ready)) {
-    state.ready = first.ready
-    settled = true
-  }
-  if (phase !== 'Installing' && !same(state.cause, first.cause)) {
-    state.cause = first.cause
-    settled = true
-  }
-  return settled
 }
 
 /** Which handler takes an input of this name, or why none does. */
 function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
   return match<string, Reaction<ViewFilterWork>>(name)
+    .with('Restarted', () => (x, { body }) => onRestarted(x, body as Restarted))
+    .with('Returns', () => (x, { body }) => onReturns(x, body as Returns))
+    .with('LeaveGroup', () => (x, { body }) => onLeaveGroup(x, body as LeaveGroup))
+    .with('ToGroup', () => (x, { body }) => onToGroup(x, body as ToGroup))
     .with('SaveEnded', () => (x, { body }) => onSaveEnded(x, body as SaveEnded))
     .with('start', () => x => onStart(x))
     .with('CameAlong', () => (x, { body }) => onCameAlong(x, body as CameAlong))
     .with('RingInstalled', () => (x, { body }) => onRingInstalled(x, body as RingInstalled))
     .with('Quorum', () => (x, { body }) => onQuorum(x, body as Quorum))
-    .with('Heard', () => (x, { body }) => onHeard(x, body as Heard))
-    .with('ToGroup', () => (x, { body }) => onToGroup(x, body as ToGroup))
-    .with('LeaveGroup', () => x => onLeaveGroup(x))
-    .with('Returns', () => (x, { body }) => onReturns(x, body as Returns))
-    .with('Restarted', () => x => onRestarted(x))
+    .with('NodesDown', () => (x, { body }) => onNodesDown(x, body as NodesDown))
     .with('Name', () => (x, { body }) => onName(x, body as Name))
+    .with('Heard', () => (x, { body }) => onHeard(x, body as Heard))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/view-filter.mu:177 */
+/** spec/groups/view-filter-process.mu:10 */
+function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
+  const { state } = x
+  open(x, group)
+  if (!x.asked(57, has(state.filters, group))) return x.refuse(57) // this node does not take part in the group
+  state.incarnation = x.wrote(58, int(state.incarnation + 1, 'spec/groups/view-filter-process.mu:13:20'))
+  state.filters = x.wrote(
+    59,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:14:23'), {
+        incarnation: state.incarnation,
+        standing: 'Clean',
+        view: null,
+        company: emptySet<NodeId>(),
+        steady: false,
+      }),
+    ),
+  )
+  dropPending(x, group)
+  x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
+}
+
+/**
+ * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
+ * any view stored after its own. (spec/groups/view-filter-process.mu:27)
+ */
+function onReturns(x: ViewFilterWork, { known: id, group }: Returns): void {
+  const { self, state } = x
+  open(x, group)
+  if (!x.asked(60, get(state.filters, group) !== null)) return x.refuse(60) // only a process that left can rejoin
+  const f = get(state.filters, group)
+  if (f !== null) {
+    if (!x.asked(61, f.standing === 'Left')) return x.refuse(61) // only a process that left can rejoin
+    const own = same(idOf(f.view), id)
+      ? f.view
+      : View$({ id, members: emptyMap<NodeId, number>(), joined: emptySet<NodeId>(), left: emptySet<NodeId>() })
+    state.filters = x.wrote(
+      62,
+      put(
+        state.filters,
+        group,
+        alter(f, { standing: 'Active', view: own, company: setOf<NodeId>([self]), steady: false }),
+      ),
+    )
+    const m = memoryOf(x, group)
+    matched: {
+      if (m !== null) {
+        if (x.asked(63, later(m.view, id))) {
+          remember(x, group, alter(m, { included: false }))
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+    x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }), group }))
+  } else {}
+}
+
+/** spec/groups/view-filter-process.mu:38 */
+function onLeaveGroup(x: ViewFilterWork, { group }: LeaveGroup): void {
+  const { state } = x
+  if (!x.asked(64, get(state.filters, group) !== null)) return x.refuse(64) // it is not in the group
+  const f = get(state.filters, group)
+  if (f !== null) {
+    if (!x.asked(65, among<Standing>(f.standing, 'Clean', 'Active'))) return x.refuse(65) // it is not in the group
+    x.emit(Cast$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: f.incarnation }), group }))
+  } else {}
+}
+
+/** spec/groups/view-filter-process.mu:52 */
+function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
+  const { state } = x
+  const f = get(state.filters, group)
+  matched: {
+    if (f !== null) {
+      if (x.asked(66, among<Standing>(f.standing, 'Clean', 'Active'))) {
+        state.filters = x.wrote(
+          67,
+          put(
+            state.filters,
+            group,
+            alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:54:7'), {
+              pending: append(f.pending, body2),
+            }),
+          ),
+        )
+        if (!x.asked(68, f.view !== null)) return x.refuse(68) // it waits for the next view
+        const v = f.view
+        if (v !== null) {
+          if (!x.asked(69, isInView(f) && !state.closing)) return x.refuse(69) // it waits for the next view
+          x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }), group }))
+        } else {}
+        break matched
+      }
+    }
+    {
+      x.emit(Dropped$({ kind: 'Dropped', bodies: List.of<string>(body2), group }))
+      break matched
+    }
+  }
+}
+
+/** spec/groups/view-filter.mu:206 */
 function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   const { state } = x
   // another machine waits for it
-  if (!x.asked(50, owner === 'ViewFilter' && size(state.unsavedViews) !== 0)) return x.refuse(50)
-  if (x.asked(51, same(itemAt(state.unsavedViews, 0, '179:8'), state.at))) {
-    x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: itemAt(state.unsavedViews, 0, '179:63') }) }))
-  }
-  state.unsavedViews = x.wrote(52, drop(state.unsavedViews, 1))
+  if (!x.asked(70, owner === 'ViewFilter' && size(state.unsavedViews) !== 0)) return x.refuse(70)
+  const saved = itemAt(state.unsavedViews, 0, '208:17')
+  state.unsavedViews = x.wrote(71, drop(state.unsavedViews, 1))
+  if (!x.asked(72, get(state.filters, saved.group) !== null)) return x.refuse(72) // another exchange has begun
+  const f = get(state.filters, saved.group)
+  if (f !== null) {
+    if (!x.asked(73, same(f.exchange.at, saved.at))) return x.refuse(73) // another exchange has begun
+    x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: saved.at }), group: saved.group }))
+  } else {}
 }
 
-/** spec/groups/view-filter.mu:207 */
+/** spec/groups/view-filter.mu:231 */
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
-  if (!x.asked(53, config.enabled)) return x.refuse(53) // this node has no group with views
-  state.incarnation = x.wrote(54, int(state.incarnation + 1, '209:20'))
+  if (!x.asked(74, config.enabled || config.opens)) return x.refuse(74) // this node has no group with views
+  state.incarnation = x.wrote(75, int(state.incarnation + 1, '233:20'))
+  if (x.asked(76, config.enabled)) {
+    state.filters = x.wrote(
+      77,
+      put(state.filters, '', alter(valueAt(state.filters, '', '234:25'), { incarnation: state.incarnation })),
+    )
+  }
+  const m = state.memory
+  matched: {
+    if (m !== null) {
+      if (x.asked(78, state.memoryOwner !== '')) {
+        state.memories = x.wrote(79, put(state.memories, state.memoryOwner, m))
+        state.memory = x.wrote(80, null)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  if (x.asked(81, has(state.memories, config.firstName))) {
+    state.memory = x.wrote(82, valueAt(state.memories, config.firstName, '239:54'))
+  }
+  state.memories = x.wrote(83, dropKeys(state.memories, setOf<string>([config.firstName])))
+  state.memoryOwner = x.wrote(84, config.firstName)
 }
 
-/** spec/groups/view-filter.mu:212 */
+/** spec/groups/view-filter.mu:259 */
 function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   const { config, self, state } = x
-  if (!x.asked(55, config.enabled)) return x.refuse(55) // this node has no group with views
-  state.closing = x.wrote(56, true)
-  state.company = x.wrote(57, intersect(state.company, union(along, setOf<NodeId>([self]))))
+  if (!x.asked(85, config.enabled || config.opens)) return x.refuse(85) // this node has no group with views
+  state.closing = x.wrote(86, true)
+  for (const [group, f] of pairs(state.filters)) {
+    state.filters = x.wrote(
+      87,
+      put(
+        state.filters,
+        group,
+        alter(valueAt(state.filters, group, '263:31'), {
+          company: intersect(f.company, union(along, setOf<NodeId>([self]))),
+        }),
+      ),
+    )
+  }
 }
 
-/** spec/groups/view-filter.mu:219 */
+/** spec/groups/view-filter.mu:266 */
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
-  if (!x.asked(58, config.enabled)) return x.refuse(58) // this node has no group with views
-  state.steady = x.wrote(59, state.steady && state.verdict === true)
-  state.verdict = x.wrote(60, null)
-  state.at = x.wrote(61, Stamp$({ ring, round: 0 }))
-  state.members = x.wrote(62, given(config.participants, it => it === null ? installed : intersect(installed, it)))
-  state.closing = x.wrote(63, false)
-  state.position = x.wrote(64, 0)
-  publish(x, Nodes$({ kind: 'Nodes', members: installed }))
+  if (!x.asked(88, config.enabled || config.opens)) return x.refuse(88) // this node has no group with views
+  state.filters = x.wrote(
+    89,
+    mapOf<string, Filter>(
+      pairs(state.filters).filter(([group, f]) => group === '' || f.standing !== 'Left').map(
+        ([group, f]) => [group, alter(f, { steady: f.steady && state.verdict === true })] as const
+      ),
+    ),
+  )
+  state.filterRing = x.wrote(90, ring)
+  state.ringNodes = x.wrote(91, installed)
+  state.members = x.wrote(92, intersect(installed, config.participants ?? installed))
+  state.closing = x.wrote(93, false)
+  state.downNodes = x.wrote(94, emptySet<NodeId>())
+  state.verdict = x.wrote(95, null)
   const result = state.early
   matched: {
     if (result !== null) {
-      if (x.asked(65, same(result.ring, ring))) {
+      if (x.asked(96, same(result.ring, ring))) {
         recordQuorum(x, result.quorate)
         break matched
       }
@@ -388,578 +524,587 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
       break matched
     }
   }
-  startExchange(x)
+  for (const group2 of keysOf(state.filters).items) {
+    beginRing(x, group2)
+  }
 }
 
-/** spec/groups/view-filter.mu:235 */
+/** spec/groups/view-filter.mu:283 */
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
-  state.early = x.wrote(66, Early$({ ring, quorate }))
-  if (!x.asked(67, same(ring, state.at.ring))) return x.refuse(67) // of another ring
+  state.early = x.wrote(97, Early$({ ring, quorate }))
+  if (!x.asked(98, same(ring, state.filterRing))) return x.refuse(98) // of another ring
   const before2 = state.verdict
   recordQuorum(x, quorate)
-  if (x.asked(68, state.verdict !== before2 && (state.phase === 'Exchanging' || state.phase === 'Blocked'))) {
-    report(x)
-  }
-}
-
-/** spec/groups/view-filter.mu:261 */
-function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
-  const { self, state } = x
-  if (!x.asked(69, takesPart(x, peer))) return x.refuse(69) // the sender is not a participant
-  if (message.kind === 'State') {
-    const { report: r } = message
-    receiveReport(x, peer, r)
-  } else if (message.kind === 'Ready') {
-    const { at: stamp } = message
-    receiveReady(x, peer, stamp)
-  } else if (message.kind === 'Named') {
-    const { at: stamp2, winner: who } = message
-    receiveWinner(x, stamp2, who)
-  } else if (message.kind === 'Enters') {
-    nextRound(x)
-  } else if (message.kind === 'Leaves') {
-    const { incarnation: which } = message
-    if (x.asked(70, peer === self && which === state.incarnation)) {
-      completeLeave(x)
-    }
-    nextRound(x)
-  } else {
-    const { view: id, body: body2 } = message
-    receiveMessage(x, peer, id, body2)
-  }
-}
-
-/** spec/groups/view-filter.mu:333 */
-function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
-  const { state } = x
-  if (x.asked(71, state.standing === 'Evicted' || state.standing === 'Left')) {
-    x.emit(Dropped$({ kind: 'Dropped', bodies: List.of<string>(body2) }))
-  } else {
-    state.pending = x.wrote(72, append(state.pending, body2))
-    const v = state.view
-    matched: {
-      if (v !== null) {
-        if (x.asked(73, state.phase === 'Stable' && !state.closing)) {
-          x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }) }))
-          break matched
-        }
-      }
-      {
-        x.ignore('it waits for the next view')
-        break matched
-      }
+  for (const group of keysOf(state.filters).items) {
+    noteQuorum(x, group, state.verdict === true)
+    if (x.asked(99, state.verdict !== before2 && isUndecided(x, group))) {
+      report(x, group)
     }
   }
 }
 
-/** spec/groups/view-filter.mu:345 */
-function onLeaveGroup(x: ViewFilterWork): void {
-  const { state } = x
-  // it is not in the group
-  if (!x.asked(74, state.standing === 'Clean' || state.standing === 'Active')) return x.refuse(74)
-  x.emit(Cast$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: state.incarnation }) }))
-}
-
-/**
- * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
- * any view stored after its own. (spec/groups/view-filter.mu:352)
- */
-function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
-  const { self, state } = x
-  if (!x.asked(75, state.standing === 'Left')) return x.refuse(75) // only a process that left can rejoin
-  state.standing = x.wrote(76, 'Active')
-  const v = state.view
-  matched: {
-    if (v !== null) {
-      if (x.asked(77, same(v.id, id))) {
-        x.ignore('the view that this node knows')
-        break matched
-      }
-    }
-    {
-      state.view = x.wrote(
-        78,
-        View$({ id, members: emptyMap<NodeId, number>(), joined: emptySet<NodeId>(), left: emptySet<NodeId>() }),
-      )
-      break matched
-    }
+/** spec/groups/view-filter.mu:313 */
+function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
+  const { config, state } = x
+  // no group waits for these nodes
+  if (!x.asked(
+    100,
+    !config.uniqueQuorum && !subset(without(nodes, state.ringNodes), state.downNodes),
+  )) return x.refuse(100)
+  state.downNodes = x.wrote(101, union(state.downNodes, without(nodes, state.ringNodes)))
+  for (const group of keysOf(state.filters).items) {
+    reportDown(x, group)
   }
-  const m = state.memory
-  matched2: {
-    if (m !== null) {
-      if (x.asked(79, later(m.view, id))) {
-        state.memory = x.wrote(80, alter(m, { included: false }))
-        break matched2
-      }
-    }
-    {
-      break matched2
-    }
-  }
-  state.company = x.wrote(81, setOf<NodeId>([self]))
-  state.steady = x.wrote(82, false)
-  x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/groups/view-filter.mu:365 */
-function onRestarted(x: ViewFilterWork): void {
+/** spec/groups/view-filter.mu:319 */
+function onName(x: ViewFilterWork, { winner: who, group }: Name): void {
   const { state } = x
-  state.incarnation = x.wrote(83, int(state.incarnation + 1, '366:20'))
-  state.standing = x.wrote(84, 'Clean')
-  state.view = x.wrote(85, null)
-  state.company = x.wrote(86, emptySet<NodeId>())
-  state.steady = x.wrote(87, false)
-  dropPending(x)
-  x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
-}
-
-/** spec/groups/view-filter.mu:375 */
-function onName(x: ViewFilterWork, { winner: who }: Name): void {
-  const { state } = x
-  if (!x.asked(88, state.phase === 'Blocked')) return x.refuse(88) // nothing is blocked here
-  x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: state.at, winner: who }) }))
-}
-
-/** spec/groups/view-filter.mu:122 */
-function publish(x: ViewFilterWork, event: Event): void {
-  const { state } = x
-  state.position = x.wrote(0, int(state.position + 1, '123:17'))
-  x.emit(Published$({ kind: 'Published', position: Position$({ at: state.at, position: state.position }), event }))
-}
-
-/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:128) */
-function startExchange(x: ViewFilterWork): void {
-  const { state } = x
-  x.become(1, 'Exchanging')
-  state.reports = x.wrote(2, emptyMap<NodeId, Report>())
-  state.named = x.wrote(3, null)
-  state.next = x.wrote(4, null)
-  state.ready = x.wrote(5, emptySet<NodeId>())
-  report(x)
-}
-
-/**
- * Multicasts this node's report, once both the ring and its quorum result are known.
- * (spec/groups/view-filter.mu:138)
- */
-function report(x: ViewFilterWork): void {
-  const { state } = x
-  if (!x.asked(6, state.verdict !== null)) return // the ring's quorum is not known yet
-  const quorate = state.verdict
-  if (quorate !== null) {
-    x.emit(Cast$({
-      kind: 'Cast',
-      message: State$({
-        kind: 'State',
-        report: Report$({
-          at: state.at,
-          incarnation: state.incarnation,
-          standing: state.standing,
-          view: state.view,
-          company: state.company,
-          memory: state.memory,
-          quorate,
-          steady: state.steady,
-        }),
-      }),
-    }))
+  if (!x.asked(102, get(state.filters, group) !== null)) return x.refuse(102) // nothing is blocked here
+  const f = get(state.filters, group)
+  if (f !== null) {
+    // nothing is blocked here
+    if (!x.asked(103, f.stage.kind === 'Halted' || size(contenders(f.stage)) !== 0)) return x.refuse(103)
+    // the named node has no state to continue from
+    if (!x.asked(104, isEligible(f.exchange, who) || has(contenders(f.stage), who))) return x.refuse(104)
+    x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: f.exchange.at, winner: who }), group }))
   } else {}
 }
 
-/**
- * Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors: its `foreign` lists the dirty
- * nodes outside this node's part. (spec/groups/view-filter.mu:145)
- */
-function decideExchange(x: ViewFilterWork): void {
-  const { config, self, state } = x
-  if (!x.asked(7, subset(state.members, keysOf(state.reports)))) return // some members have not reported
-  const it = outcome(x)
-  if (it.kind === 'Waits') {
-    const { reason: why } = it
-    x.emit(Judged$({ kind: 'Judged', at: state.at, foreign: foreign(x) }))
-    if (x.asked(8, state.phase !== 'Blocked' || why !== state.reason)) {
-      publish(x, Blocks$({ kind: 'Blocks', reason: why }))
-    }
-    x.become(9, 'Blocked')
-    state.reason = x.wrote(10, why)
-  } else {
-    const { view: coming } = it
-    state.cause = x.wrote(11, whyNot(x))
-    x.become(12, 'Installing')
-    state.next = x.wrote(13, coming)
-    state.ready = x.wrote(14, emptySet<NodeId>())
-    state.memory = x.wrote(
-      15,
-      Memory$({
-        view: coming.id,
-        members: keysOf(coming.members),
-        included: get(coming.members, self) === state.incarnation,
-      }),
-    )
-    x.emit(Judged$({ kind: 'Judged', at: state.at, foreign: foreign(x) }))
-    if (x.asked(16, config.awaitsSaves)) {
-      state.unsavedViews = x.wrote(17, append(state.unsavedViews, state.at))
-      x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'ViewFilter', number: 0 }))
-    } else {
-      x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: state.at }) }))
-    }
-  }
-}
-
-/** spec/groups/view-filter.mu:183 */
-function installOrEvict(x: ViewFilterWork, coming: View): void {
+/** spec/groups/view-filter.mu:334 */
+function onHeard(x: ViewFilterWork, { message, from: peer, group }: Heard): void {
   const { self, state } = x
-  x.become(18, 'Stable')
-  if (x.asked(19, get(coming.members, self) === state.incarnation)) {
-    state.view = x.wrote(20, coming)
-    state.standing = x.wrote(21, 'Active')
-    state.company = x.wrote(22, state.members)
-    state.steady = x.wrote(23, state.verdict === true)
-    publish(x, Installs$({ kind: 'Installs', view: coming }))
-    for (const body2 of state.pending.items) {
-      x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }) }))
+  if (!x.asked(105, takesPart(x, peer))) return x.refuse(105) // the sender is not a participant
+  if (x.asked(106, size(state.filters) < int(2 * mostViewGroups, '336:24'))) {
+    open(x, group)
+  }
+  if (!x.asked(107, has(state.filters, group))) return x.refuse(107) // this node does not take part in the group
+  if (message.kind === 'State') {
+    const { report: r } = message
+    receiveReport(x, group, peer, r)
+  } else if (message.kind === 'Ready') {
+    const { at: stamp } = message
+    receiveReady(x, group, peer, stamp)
+  } else if (message.kind === 'Named') {
+    const { at: stamp2, winner: who } = message
+    receiveWinner(x, group, stamp2, who)
+  } else if (message.kind === 'Down') {
+    const { at: stamp3, nodes, witnessed } = message
+    receiveDown(x, group, stamp3, nodes, witnessed)
+  } else if (message.kind === 'Enters') {
+    nextRound(x, group, null)
+  } else if (message.kind === 'Leaves') {
+    const { incarnation: which } = message
+    if (x.asked(108, peer === self && which === valueAt(state.filters, group, '345:38').incarnation)) {
+      completeLeave(x, group)
     }
-  } else if (x.asked(24, state.standing === 'Active')) {
-    state.standing = x.wrote(25, 'Evicted')
-    publish(x, Evicts$({ kind: 'Evicts', view: coming, cause: state.cause }))
-    dropPending(x)
+    nextRound(x, group, null)
+  } else {
+    const { view: id, body: body2 } = message
+    receiveMessage(x, group, peer, id, body2)
   }
-}
-
-/** Reports the pending messages as dropped. (spec/groups/view-filter.mu:200) */
-function dropPending(x: ViewFilterWork): void {
-  const { state } = x
-  if (x.asked(26, size(state.pending) !== 0)) {
-    x.emit(Dropped$({ kind: 'Dropped', bodies: state.pending }))
-  }
-  state.pending = x.wrote(27, List.of<string>())
-}
-
-/** spec/groups/view-filter.mu:243 */
-function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
-  const { state } = x
-  const quorate = ringQuorate && mostTakePart(x)
-  state.verdict = x.wrote(28, quorate)
-  state.early = x.wrote(29, null)
-  state.steady = x.wrote(30, state.steady && quorate)
-  publish(x, QuorumIs$({ kind: 'QuorumIs', quorate }))
 }
 
 /**
  * Completes this process's leave. A process that was evicted in the meantime stays evicted.
- * (spec/groups/view-filter.mu:277)
+ * (spec/groups/view-filter-process.mu:44)
  */
-function completeLeave(x: ViewFilterWork): void {
+function completeLeave(x: ViewFilterWork, group: string): void {
   const { state } = x
-  if (x.asked(31, state.standing !== 'Evicted')) {
-    state.standing = x.wrote(32, 'Left')
-    dropPending(x)
-  }
-  x.emit(Gone$({ kind: 'Gone' }))
-}
-
-/** spec/groups/view-filter.mu:285 */
-function receiveReport(x: ViewFilterWork, peer: NodeId, r: Report): void {
-  const { state } = x
-  if (!x.asked(33, same(r.at, state.at))) return // the message belongs to another exchange
-  if (!x.asked(34, state.phase === 'Exchanging' || state.phase === 'Blocked')) return // decided
-  state.reports = x.wrote(35, put(state.reports, peer, r))
-  decideExchange(x)
-}
-
-/** spec/groups/view-filter.mu:292 */
-function receiveReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
-  const { state } = x
-  if (!x.asked(36, same(stamp, state.at))) return // the message belongs to another exchange
-  if (!x.asked(37, state.phase === 'Installing')) return // not asked
-  state.ready = x.wrote(38, union(state.ready, setOf<NodeId>([peer])))
-  if (x.asked(39, subset(state.members, state.ready))) {
-    const coming = state.next
-    if (coming !== null) {
-      installOrEvict(x, coming)
-    } else {}
-  }
-}
-
-/** spec/groups/view-filter.mu:301 */
-function receiveWinner(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
-  const { state } = x
-  if (!x.asked(40, same(stamp, state.at) && state.phase === 'Blocked')) return // no decision is pending
-  // the named node has no state to continue from
-  if (!x.asked(
-    41,
-    given(
-      get(state.reports, who),
-      it => it === null ? false : it.standing === 'Active' || it.standing === 'Clean' && size(active(x)) === 0,
-    ),
-  )) return
-  state.named = x.wrote(42, who)
-  decideExchange(x)
-}
-
-/**
- * Starts another exchange on the same ring, because a process entered or left.
- * (spec/groups/view-filter.mu:313)
- */
-function nextRound(x: ViewFilterWork): void {
-  const { state } = x
-  if (!x.asked(43, size(state.members) !== 0)) return // there is no ring yet
-  state.at = x.wrote(44, alter(state.at, { round: int(state.at.round + 1, '315:28') }))
-  state.position = x.wrote(45, 0)
-  startExchange(x)
-}
-
-/** spec/groups/view-filter.mu:320 */
-function receiveMessage(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): void {
-  const { self, state } = x
-  if (!x.asked(46, state.phase === 'Stable' && state.standing === 'Active')) return // no view is open
-  if (!x.asked(47, given(state.view, it => it === null ? false : same(it.id, id)))) return // sent in another view
-  if (x.asked(48, peer === self)) {
-    state.pending = x.wrote(49, drop(state.pending, 1))
-  }
-  x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer }))
-}
-
-/** spec/groups/view-filter-decision.mu:9 */
-function active({ state }: ViewFilterReading): SortedSet<NodeId> {
-  return setOf<NodeId>(pairs(state.reports).filter(([n, r]) => r.standing === 'Active').map(([n, r]) => n))
-}
-
-/** spec/groups/view-filter-decision.mu:11 */
-function clean({ state }: ViewFilterReading): SortedSet<NodeId> {
-  return setOf<NodeId>(pairs(state.reports).filter(([n, r]) => r.standing === 'Clean').map(([n, r]) => n))
-}
-
-/**
- * The part of a node: the dirty nodes with the same view and the same company.
- * (spec/groups/view-filter-decision.mu:14)
- */
-function partOf(x: ViewFilterReading, one: NodeId): SortedSet<NodeId> {
-  const { state } = x
-  return only(
-    active(x),
-    n => same(
-      valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:15:33').view,
-      valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:15:52').view,
-    ) &&
-      same(
-        valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:15:74').company,
-        valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:15:96').company,
+  if (x.asked(0, valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:45:8').standing !== 'Evicted')) {
+    state.filters = x.wrote(
+      1,
+      put(
+        state.filters,
+        group,
+        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:46:7'), { standing: 'Left' }),
       ),
-  )
-}
-
-/** The parts, each represented by its lowest node. (spec/groups/view-filter-decision.mu:18) */
-function parts(x: ViewFilterReading): SortedSet<NodeId> {
-  return only(active(x), n => n === min(partOf(x, n), 'spec/groups/view-filter-decision.mu:18:60'))
-}
-
-/**
- * The dirty nodes outside this node's part. The set is empty unless this node is dirty.
- * (spec/groups/view-filter-decision.mu:21)
- */
-function foreign(x: ViewFilterReading): SortedSet<NodeId> {
-  const { self } = x
-  return has(active(x), self) ? only(active(x), n => !has(partOf(x, self), n)) : emptySet<NodeId>()
-}
-
-/** The latest view that this part installed or was about to install. (spec/groups/view-filter-decision.mu:24) */
-function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
-  const { state } = x
-  let found: ViewId | null = idOf(x, part)
-  for (const n of partOf(x, part).items) {
-    const m = valueAt(state.reports, n, 'spec/groups/view-filter-decision.mu:27:10').memory
-    matched: {
-      if (m !== null) {
-        if (m.included && isLaterThan(m.view, found)) {
-          found = m.view
-          break matched
-        }
-      }
-      {
-        break matched
-      }
-    }
+    )
+    dropPending(x, group)
   }
-  return found
+  x.emit(Gone$({ kind: 'Gone', group }))
 }
 
-/** spec/groups/view-filter-decision.mu:34 */
-function idOf({ state }: ViewFilterReading, one: NodeId): ViewId | null {
-  const v = valueAt(state.reports, one, 'spec/groups/view-filter-decision.mu:34:39').view
-  if (v === null) return null
-  return v.id
-}
-
-/** spec/groups/view-filter-decision.mu:39 */
-function isLaterThan(id: ViewId, known: ViewId | null): boolean {
-  if (known === null) return true
-  return later(id, known)
-}
-
-/**
- * Whether a member remembers a later view than this part's latest, so that the group continued without the part.
- * (spec/groups/view-filter-decision.mu:45)
- */
-function isBehind(x: ViewFilterReading, part: NodeId): boolean {
-  const { state } = x
-  return valuesOf(state.reports).items.some(
-    r => given(r.memory, it => it === null ? false : isLaterThan(it.view, latest(x, part)))
-  )
-}
-
-/**
- * The parts that are not behind, and have a member whose every ring since its view was quorate.
- * (spec/groups/view-filter-decision.mu:53)
- */
-function steadyParts(x: ViewFilterReading): SortedSet<NodeId> {
-  const { state } = x
-  return only(
-    parts(x),
-    n => !isBehind(x, n) &&
-      partOf(x, n).items.some(m => valueAt(state.reports, m, 'spec/groups/view-filter-decision.mu:54:75').steady),
-  )
-}
-
-/** The part that continues, if any. The size of a part never decides. (spec/groups/view-filter-decision.mu:57) */
-function winner(x: ViewFilterReading): NodeId | null {
-  const { state } = x
-  const n = state.named
-  if (n !== null) return has(active(x), n) ? min(partOf(x, n), 'spec/groups/view-filter-decision.mu:58:43') : null
-  return size(parts(x)) === 1
-    ? first(only(parts(x), n2 => !isBehind(x, n2)))
-    : size(steadyParts(x)) === 1 ? first(steadyParts(x)) : null
-}
-
-/**
- * The absent members of the latest view that any member remembers. Unless quorum is unique, they may still be running it.
- * (spec/groups/view-filter-decision.mu:66)
- */
-function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
-  let last2: Memory | null = null as Memory | null
-  for (const r of valuesOf(state.reports).items) {
-    const m = r.memory
-    matched: {
-      if (m !== null) {
-        if (last2 === null ? true : later(m.view, last2.view)) {
-          last2 = m
-          break matched
-        }
-      }
-      {
-        break matched
-      }
-    }
-  }
-  if (last2 === null) return emptySet<NodeId>()
-  const m2 = last2
-  return without(m2.members, keysOf(state.reports))
-}
-
-/**
- * The next generation of a lineage: one above all that any member has installed or stored.
- * (spec/groups/view-filter-decision.mu:84)
- */
-function generation({ state }: ViewFilterReading, lineage: Stamp): number {
-  let most: number = 0
-  for (const r of valuesOf(state.reports).items) {
-    const m = r.memory
-    matched: {
-      if (m !== null) {
-        if (same(m.view.lineage, lineage)) {
-          most = Math.max(most, m.view.generation)
-          break matched
-        }
-      }
-      {
-        break matched
-      }
-    }
-    const v = r.view
-    matched2: {
-      if (v !== null) {
-        if (same(v.id.lineage, lineage)) {
-          most = Math.max(most, v.id.generation)
-          break matched2
-        }
-      }
-      {
-        break matched2
-      }
-    }
-  }
-  return int(most + 1, 'spec/groups/view-filter-decision.mu:90:12')
-}
-
-/** spec/groups/view-filter-decision.mu:93 */
-function outcome(x: ViewFilterReading): Outcome {
-  const { config, state } = x
-  if (valuesOf(state.reports).items.some(r => !r.quorate)) {
-    return Waits$({ kind: 'Waits', reason: 'NoQuorum' })
-  }
-  if (size(union(active(x), clean(x))) === 0) {
-    return Waits$({ kind: 'Waits', reason: 'Nobody' })
-  }
-  if (!config.uniqueQuorum && state.named === null && size(missing(x)) !== 0) {
-    return Waits$({ kind: 'Waits', reason: 'Unfenced' })
-  }
-  if (size(active(x)) === 0) {
-    return Goes$({ kind: 'Goes', view: viewOf(x, state.at, emptySet<NodeId>(), emptyMap<NodeId, number>()) })
-  }
-  const part = winner(x)
-  if (part === null) return Waits$({ kind: 'Waits', reason: size(parts(x)) === 1 ? 'Behind' : 'SeveralDirty' })
-  return continueWith(x, part)
-}
-
-/**
- * The next view of the winning part. A named part that is behind starts a new lineage, since its next generation may be taken.
- * (spec/groups/view-filter-decision.mu:105)
- */
-function continueWith(x: ViewFilterReading, part: NodeId): Outcome {
-  const { state } = x
-  const old = valueAt(state.reports, part, 'spec/groups/view-filter-decision.mu:105:48').view
-  if (old === null) return Waits$({ kind: 'Waits', reason: 'Nobody' })
-  return Goes$({
-    kind: 'Goes',
-    view: viewOf(x, isBehind(x, part) ? state.at : old.id.lineage, partOf(x, part), old.members),
-  })
-}
-
-/** spec/groups/view-filter-decision.mu:110 */
-function whyNot(x: ViewFilterReading): Cause {
+/** spec/groups/view-filter-process.mu:62 */
+function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
-  return state.named !== null
-    ? 'WasNotNamed'
-    : has(active(x), self) && isBehind(x, min(partOf(x, self), 'spec/groups/view-filter-decision.mu:112:43'))
-        ? 'WasBehind'
-        : 'WasNotSteady'
+  const f = valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:63:13')
+  if (!x.asked(2, isInView(f))) return // no view is open
+  if (!x.asked(3, same(idOf(f.view), id))) return // sent in another view
+  if (x.asked(4, peer === self)) {
+    state.filters = x.wrote(
+      5,
+      put(
+        state.filters,
+        group,
+        alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:66:23'), {
+          pending: drop(f.pending, 1),
+        }),
+      ),
+    )
+  }
+  x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer, group }))
 }
 
-/** spec/groups/view-filter-decision.mu:115 */
-function viewOf(
-  x: ViewFilterReading,
-  lineage: Stamp,
-  continuing: SortedSet<NodeId>,
-  old: SortedMap<NodeId, number>,
-): View {
+/** Reports the pending messages as dropped. (spec/groups/view-filter-process.mu:71) */
+function dropPending(x: ViewFilterWork, group: string): void {
   const { state } = x
-  const together = mapOf<NodeId, number>(
-    pairs(state.reports).filter(([n, r]) => has(union(continuing, clean(x)), n)).map(
-      ([n, r]) => [n, r.incarnation] as const
+  if (x.asked(6, size(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:72:8').pending) !== 0)) {
+    x.emit(Dropped$({
+      kind: 'Dropped',
+      bodies: valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:72:60').pending,
+      group,
+    }))
+  }
+  state.filters = x.wrote(
+    7,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:73:5'), { pending: List.of<string>() }),
     ),
   )
-  return View$({
-    id: ViewId$({ lineage, generation: generation(x, lineage) }),
-    members: together,
-    joined: clean(x),
-    left: setOf<NodeId>(pairs(old).filter(([n2, i]) => get(together, n2) !== i).map(([n2, i]) => n2)),
-  })
+}
+
+/** spec/groups/view-filter.mu:126 */
+function enter(x: ViewFilterWork, group: string, stage: FilterStage): void {
+  const { state } = x
+  state.filters = x.wrote(8, put(state.filters, group, alter(valueAt(state.filters, group, '127:5'), { stage })))
+  if (!x.asked(9, group === '')) return // it is a further group
+  if (stage.kind === 'Reporting') {
+    x.become(10, 'Exchanging')
+  } else if (stage.kind === 'Halted') {
+    x.become(11, 'Blocked')
+  } else if (stage.kind === 'Storing') {
+    x.become(12, 'Installing')
+  } else {
+    x.become(13, 'Stable')
+  }
+}
+
+/** spec/groups/view-filter.mu:140 */
+function remember(x: ViewFilterWork, group: string, latest: Memory): void {
+  const { state } = x
+  if (x.asked(14, group === '')) {
+    state.memory = x.wrote(15, latest)
+  } else {
+    state.memories = x.wrote(16, put(state.memories, group, latest))
+  }
+}
+
+/** spec/groups/view-filter.mu:146 */
+function publish(x: ViewFilterWork, group: string, event: Event): void {
+  const { state } = x
+  state.filters = x.wrote(
+    17,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, '147:5'), {
+        position: int(valueAt(state.filters, group, '147:32').position + 1, '147:32'),
+      }),
+    ),
+  )
+  x.emit(Published$({
+    kind: 'Published',
+    position: Position$({
+      at: valueAt(state.filters, group, '148:43').exchange.at,
+      position: valueAt(state.filters, group, '148:81').position,
+    }),
+    event,
+    group,
+  }))
+}
+
+/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:152) */
+function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): void {
+  const { state } = x
+  enter(x, group, Reporting$({ kind: 'Reporting' }))
+  state.filters = x.wrote(
+    18,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, '154:5'), {
+        exchange: Exchange$({
+          at: valueAt(state.filters, group, '154:45').exchange.at,
+          reports: emptyMap<NodeId, Report>(),
+          named,
+          down: emptySet<NodeId>(),
+          witnessed: emptySet<NodeId>(),
+        }),
+      }),
+    ),
+  )
+  reportDown(x, group)
+  report(x, group)
+}
+
+/**
+ * Starts another exchange on the same ring, because a process entered or left, or an administrator has chosen.
+ * (spec/groups/view-filter.mu:160)
+ */
+function nextRound(x: ViewFilterWork, group: string, named: NodeId | null): void {
+  const { state } = x
+  if (!x.asked(19, size(state.members) !== 0)) return // there is no ring yet
+  state.filters = x.wrote(
+    20,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, '162:5'), {
+        exchange: alter(valueAt(state.filters, group, '162:5').exchange, {
+          at: alter(valueAt(state.filters, group, '162:5').exchange.at, {
+            round: int(valueAt(state.filters, group, '162:41').exchange.at.round + 1, '162:41'),
+          }),
+        }),
+      }),
+    ),
+  )
+  state.filters = x.wrote(21, put(state.filters, group, alter(valueAt(state.filters, group, '163:5'), { position: 0 })))
+  startExchange(x, group, named)
+}
+
+/**
+ * Multicasts this node's report, once both the ring and its quorum result are known.
+ * (spec/groups/view-filter.mu:168)
+ */
+function report(x: ViewFilterWork, group: string): void {
+  const { state } = x
+  if (!x.asked(22, state.verdict !== null)) return // the ring's quorum is not known yet
+  const quorate = state.verdict
+  if (quorate !== null) {
+    const f = valueAt(state.filters, group, '170:13')
+    const mine = Report$({
+      at: f.exchange.at,
+      incarnation: f.incarnation,
+      standing: f.standing,
+      view: f.view,
+      company: f.company,
+      memory: memoryOf(x, group),
+      quorate,
+      steady: f.steady,
+    })
+    x.emit(Cast$({ kind: 'Cast', message: State$({ kind: 'State', report: mine }), group }))
+  } else {}
+}
+
+/** spec/groups/view-filter.mu:175 */
+function reportDown(x: ViewFilterWork, group: string): void {
+  const { state } = x
+  // no decision depends on an absent node
+  if (!x.asked(23, size(state.downNodes) !== 0 && isUndecided(x, group))) return
+  x.emit(Cast$({
+    kind: 'Cast',
+    message: Down$({
+      kind: 'Down',
+      at: valueAt(state.filters, group, '177:35').exchange.at,
+      nodes: state.downNodes,
+      witnessed: has(state.witnessedGroups, group),
+    }),
+    group,
+  }))
+}
+
+/**
+ * Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors.
+ * (spec/groups/view-filter.mu:181)
+ */
+function decideExchange(x: ViewFilterWork, group: string): void {
+  const { config, self, state } = x
+  const x2 = valueAt(state.filters, group, '182:13').exchange
+  if (!x.asked(24, subset(state.members, keysOf(x2.reports)))) return // some members have not reported
+  x.emit(Judged$({ kind: 'Judged', at: x2.at, foreign: foreignTo(x2, self), group }))
+  const it = outcomeOf(x2, config.uniqueQuorum)
+  if (it.kind === 'Waits') {
+    const { reason: why } = it
+    if (x.asked(25, !same(valueAt(state.filters, group, '187:12').stage, Halted$({ kind: 'Halted', reason: why })))) {
+      publish(x, group, Blocks$({ kind: 'Blocks', reason: why }))
+    }
+    enter(x, group, Halted$({ kind: 'Halted', reason: why }))
+  } else {
+    const { view: coming } = it
+    enter(
+      x,
+      group,
+      Storing$({
+        kind: 'Storing',
+        coming,
+        ready: emptySet<NodeId>(),
+        cause: whyNot(x2, self),
+        superseded: supersededBy(x2, coming),
+      }),
+    )
+    state.filters = x.wrote(
+      26,
+      put(
+        state.filters,
+        group,
+        alter(valueAt(state.filters, group, '192:9'), {
+          exchange: Exchange$({
+            at: x2.at,
+            reports: x2.reports,
+            named: null,
+            down: emptySet<NodeId>(),
+            witnessed: emptySet<NodeId>(),
+          }),
+        }),
+      ),
+    )
+    const included = get(coming.members, self) === valueAt(state.filters, group, '193:58').incarnation
+    remember(x, group, Memory$({ view: coming.id, members: keysOf(coming.members), included }))
+    if (x.asked(27, !config.uniqueQuorum)) {
+      state.witnessedGroups = x.wrote(28, union(state.witnessedGroups, setOf<string>([group])))
+    }
+    if (x.asked(29, config.awaitsSaves)) {
+      state.unsavedViews = x.wrote(30, append(state.unsavedViews, UnsavedView$({ group, at: x2.at })))
+      x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'ViewFilter', number: 0 }))
+    } else {
+      x.emit(Cast$({ kind: 'Cast', message: Ready$({ kind: 'Ready', at: x2.at }), group }))
+    }
+  }
+}
+
+/** spec/groups/view-filter.mu:214 */
+function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: Cause): void {
+  const { self, state } = x
+  const f = valueAt(state.filters, group, '215:13')
+  if (x.asked(31, get(coming.members, self) === f.incarnation)) {
+    state.filters = x.wrote(
+      32,
+      put(
+        state.filters,
+        group,
+        alter(f, { view: coming, standing: 'Active', company: state.members, steady: state.verdict === true }),
+      ),
+    )
+    publish(x, group, Installs$({ kind: 'Installs', view: coming }))
+    for (const body2 of f.pending.items) {
+      x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }), group }))
+    }
+  } else if (x.asked(33, f.standing === 'Active' && mustDiscard(f.view, coming, cause))) {
+    state.filters = x.wrote(
+      34,
+      put(state.filters, group, alter(valueAt(state.filters, group, '221:7'), { standing: 'Evicted' })),
+    )
+    publish(x, group, Evicts$({ kind: 'Evicts', view: coming, cause }))
+    dropPending(x, group)
+  } else if (x.asked(35, f.standing === 'Active')) {
+    publish(x, group, Blocks$({ kind: 'Blocks', reason: 'Superseded' }))
+  }
+}
+
+/** Begins to take part in a further group. (spec/groups/view-filter.mu:245) */
+function open(x: ViewFilterWork, group: string): void {
+  const { config, state } = x
+  // the group is known, or cannot be opened
+  if (!x.asked(36, !has(state.filters, group) && group !== '' && config.opens)) return
+  state.filters = x.wrote(
+    37,
+    put(state.filters, group, alter(newFilter(state.filterRing, 'Left'), { incarnation: state.incarnation })),
+  )
+  if (x.asked(38, size(state.members) !== 0)) {
+    beginRing(x, group)
+  }
+}
+
+/** spec/groups/view-filter.mu:251 */
+function beginRing(x: ViewFilterWork, group: string): void {
+  const { state } = x
+  state.filters = x.wrote(
+    39,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, '252:5'), {
+        exchange: alter(valueAt(state.filters, group, '252:5').exchange, {
+          at: Stamp$({ ring: state.filterRing, round: 0 }),
+        }),
+      }),
+    ),
+  )
+  state.filters = x.wrote(40, put(state.filters, group, alter(valueAt(state.filters, group, '253:5'), { position: 0 })))
+  publish(x, group, Nodes$({ kind: 'Nodes', members: state.ringNodes }))
+  const quorate = state.verdict
+  if (quorate !== null) {
+    noteQuorum(x, group, quorate)
+  } else {}
+  startExchange(x, group, null)
+}
+
+/** spec/groups/view-filter.mu:294 */
+function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
+  const { state } = x
+  state.verdict = x.wrote(41, ringQuorate && mostTakePart(x))
+  state.early = x.wrote(42, null)
+}
+
+/** spec/groups/view-filter.mu:298 */
+function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
+  const { state } = x
+  state.filters = x.wrote(
+    43,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, '299:5'), {
+        steady: valueAt(state.filters, group, '299:30').steady && quorate,
+      }),
+    ),
+  )
+  publish(x, group, QuorumIs$({ kind: 'QuorumIs', quorate }))
+}
+
+/** spec/groups/view-filter.mu:352 */
+function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report): void {
+  const { state } = x
+  // the message belongs to another exchange
+  if (!x.asked(44, same(r.at, valueAt(state.filters, group, '353:18').exchange.at))) return
+  if (!x.asked(45, isUndecided(x, group))) return // decided
+  state.filters = x.wrote(
+    46,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, '355:5'), {
+        exchange: alter(valueAt(state.filters, group, '355:5').exchange, {
+          reports: put(valueAt(state.filters, group, '355:5').exchange.reports, peer, r),
+        }),
+      }),
+    ),
+  )
+  decideExchange(x, group)
+}
+
+/** spec/groups/view-filter.mu:359 */
+function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Stamp): void {
+  const { state } = x
+  // the message belongs to another exchange
+  if (!x.asked(47, same(stamp, valueAt(state.filters, group, '360:19').exchange.at))) return
+  if (!x.asked(48, valueAt(state.filters, group, '361:10').stage.kind === 'Storing')) return // not asked
+  const it = valueAt(state.filters, group, '361:10').stage
+  if (it.kind === 'Storing') {
+    const { coming, ready: before2, cause, superseded } = it
+    const ready = union(before2, setOf<NodeId>([peer]))
+    if (x.asked(49, subset(state.members, ready))) {
+      enter(x, group, Running$({ kind: 'Running', id: coming.id, nodes: keysOf(coming.members), superseded }))
+      state.filters = x.wrote(
+        50,
+        put(
+          state.filters,
+          group,
+          alter(valueAt(state.filters, group, '365:7'), {
+            exchange: Exchange$({
+              at: stamp,
+              reports: emptyMap<NodeId, Report>(),
+              named: null,
+              down: emptySet<NodeId>(),
+              witnessed: emptySet<NodeId>(),
+            }),
+          }),
+        ),
+      )
+      installOrEvict(x, group, coming, cause)
+    } else {
+      enter(x, group, Storing$({ kind: 'Storing', coming, ready, cause, superseded }))
+    }
+  } else {}
+}
+
+/** spec/groups/view-filter.mu:372 */
+function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: NodeId): void {
+  const { state } = x
+  const f = valueAt(state.filters, group, '373:13')
+  if (!x.asked(51, same(stamp, f.exchange.at))) return // no decision is pending
+  if (x.asked(52, has(contenders(f.stage), who))) {
+    nextRound(x, group, who)
+  } else if (x.asked(53, f.stage.kind === 'Halted' && isEligible(f.exchange, who))) {
+    state.filters = x.wrote(
+      54,
+      put(
+        state.filters,
+        group,
+        alter(valueAt(state.filters, group, '378:7'), {
+          exchange: alter(valueAt(state.filters, group, '378:7').exchange, { named: who }),
+        }),
+      ),
+    )
+    decideExchange(x, group)
+  }
+}
+
+/** spec/groups/view-filter.mu:383 */
+function receiveDown(
+  x: ViewFilterWork,
+  group: string,
+  stamp: Stamp,
+  nodes: SortedSet<NodeId>,
+  witnessed: boolean,
+): void {
+  const { state } = x
+  const x2 = valueAt(state.filters, group, '384:13').exchange
+  if (!x.asked(55, same(stamp, x2.at) && isUndecided(x, group))) return // no decision is pending
+  state.filters = x.wrote(
+    56,
+    put(
+      state.filters,
+      group,
+      alter(valueAt(state.filters, group, '386:5'), {
+        exchange: alter(x2, {
+          down: union(x2.down, nodes),
+          witnessed: union(x2.witnessed, witnessed ? nodes : emptySet<NodeId>()),
+        }),
+      }),
+    ),
+  )
+  decideExchange(x, group)
+}
+
+/** spec/groups/view-filter.mu:117 */
+function standing({ state }: ViewFilterReading): Standing {
+  return has(state.filters, '') ? valueAt(state.filters, '', '117:51').standing : 'Left'
+}
+
+/** spec/groups/view-filter.mu:118 */
+function view({ state }: ViewFilterReading): View | null {
+  return has(state.filters, '') ? valueAt(state.filters, '', '118:44').view : null
+}
+
+/** spec/groups/view-filter.mu:119 */
+function company({ state }: ViewFilterReading): SortedSet<NodeId> {
+  return has(state.filters, '') ? valueAt(state.filters, '', '119:51').company : emptySet<NodeId>()
+}
+
+/** spec/groups/view-filter.mu:120 */
+function pending({ state }: ViewFilterReading): List<string> {
+  return has(state.filters, '') ? valueAt(state.filters, '', '120:52').pending : List.of<string>()
+}
+
+/** spec/groups/view-filter.mu:121 */
+function reason({ state }: ViewFilterReading): Reason {
+  const it = has(state.filters, '') ? valueAt(state.filters, '', '122:31').stage : Ringless$({ kind: 'Ringless' })
+  if (it.kind === 'Halted') {
+    const { reason: why } = it
+    return why
+  } else {}
+  return 'Nobody'
+}
+
+/** spec/groups/view-filter.mu:139 */
+function memoryOf({ state }: ViewFilterReading, group: string): Memory | null {
+  return group === '' ? state.memory : get(state.memories, group)
+}
+
+/** spec/groups/view-filter.mu:144 */
+function isUndecided({ state }: ViewFilterReading, group: string): boolean {
+  return same(valueAt(state.filters, group, '144:39').stage, Reporting$({ kind: 'Reporting' })) ||
+    valueAt(state.filters, group, '144:76').stage.kind === 'Halted'
 }
 
 /**
  * Any two quorums must share a node that stores views, so a majority of the participants is required too.
- * (spec/groups/view-filter.mu:252)
+ * (spec/groups/view-filter.mu:304)
  */
 function mostTakePart({ config, state }: ViewFilterReading): boolean {
   const all = config.participants
@@ -967,16 +1112,34 @@ function mostTakePart({ config, state }: ViewFilterReading): boolean {
   return 2 * size(state.members) > size(all)
 }
 
-/** spec/groups/view-filter.mu:256 */
+/** spec/groups/view-filter.mu:308 */
 function takesPart({ config }: ViewFilterGiven, peer: NodeId): boolean {
   const all = config.participants
   if (all === null) return true
   return has(all, peer)
 }
 
+/**
+ * The nodes among which an administrator can choose although a view is installed.
+ * (spec/groups/view-filter.mu:327)
+ */
+function contenders(stage: FilterStage): SortedSet<NodeId> {
+  if (stage.kind === 'Running') {
+    const { nodes, superseded } = stage
+    if (size(superseded) !== 0) {
+      return union(nodes, superseded)
+    }
+  }
+  {
+    return emptySet<NodeId>()
+  }
+}
+
 const settings: Settings<ViewFilterConfig> = {
   fields: [
     { name: 'enabled', shape: { kind: 'bool' }, optional: true },
+    { name: 'firstName', shape: { kind: 'text' }, optional: true },
+    { name: 'opens', shape: { kind: 'bool' }, optional: true },
     { name: 'participants', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } }, optional: true },
     { name: 'present', shape: { kind: 'bool' }, optional: true },
     { name: 'uniqueQuorum', shape: { kind: 'bool' }, optional: true },
@@ -984,6 +1147,8 @@ const settings: Settings<ViewFilterConfig> = {
   ],
   defaults: {
     enabled: () => false,
+    firstName: () => '',
+    opens: () => false,
     participants: () => null,
     present: () => true,
     uniqueQuorum: () => true,
@@ -998,168 +1163,183 @@ const settings: Settings<ViewFilterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 123, column: 5, text: 'position := position + 1', field: 'position' },
-  /* 1 */ { kind: 'assign', file, line: 129, column: 5, text: 'become Exchanging', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 130, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 3 */ { kind: 'assign', file, line: 131, column: 5, text: 'named := None', field: 'named' },
-  /* 4 */ { kind: 'assign', file, line: 132, column: 5, text: 'next := None', field: 'next' },
-  /* 5 */ { kind: 'assign', file, line: 133, column: 5, text: 'ready := {}', field: 'ready' },
-  /* 6 */ { kind: 'when', file, line: 139, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
-  /* 7 */ { kind: 'when', file, line: 146, column: 10, text: 'members subset keys(reports)', reason: 'some members have not reported' },
-  /* 8 */ { kind: 'if', file, line: 150, column: 12, text: 'phase != Blocked or why != reason' },
-  /* 9 */ { kind: 'assign', file, line: 151, column: 9, text: 'become Blocked', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 152, column: 9, text: 'reason := why', field: 'reason' },
-  /* 11 */ { kind: 'assign', file, line: 155, column: 9, text: 'cause := whyNot()', field: 'cause' },
-  /* 12 */ { kind: 'assign', file, line: 156, column: 9, text: 'become Installing', field: 'phase' },
-  /* 13 */ { kind: 'assign', file, line: 157, column: 9, text: 'next := Some(coming)', field: 'next' },
-  /* 14 */ { kind: 'assign', file, line: 158, column: 9, text: 'ready := {}', field: 'ready' },
-  /* 15 */ { kind: 'assign', file, line: 159, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
-  /* 16 */ { kind: 'if', file, line: 167, column: 12, text: 'config.awaitsSaves' },
-  /* 17 */ { kind: 'assign', file, line: 168, column: 11, text: 'unsavedViews := append(unsavedViews, at)', field: 'unsavedViews' },
-  /* 18 */ { kind: 'assign', file, line: 184, column: 5, text: 'become Stable', field: 'phase' },
-  /* 19 */ { kind: 'if', file, line: 185, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
-  /* 20 */ { kind: 'assign', file, line: 186, column: 7, text: 'view := Some(coming)', field: 'view' },
-  /* 21 */ { kind: 'assign', file, line: 187, column: 7, text: 'standing := Active', field: 'standing' },
-  /* 22 */ { kind: 'assign', file, line: 188, column: 7, text: 'company := members', field: 'company' },
-  /* 23 */ { kind: 'assign', file, line: 189, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
-  /* 24 */ { kind: 'if', file, line: 192, column: 15, text: 'standing == Active' },
-  /* 25 */ { kind: 'assign', file, line: 193, column: 7, text: 'standing := Evicted', field: 'standing' },
-  /* 26 */ { kind: 'if', file, line: 201, column: 8, text: 'pending != []' },
-  /* 27 */ { kind: 'assign', file, line: 202, column: 5, text: 'pending := []', field: 'pending' },
-  /* 28 */ { kind: 'assign', file, line: 245, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
-  /* 29 */ { kind: 'assign', file, line: 246, column: 5, text: 'early := None', field: 'early' },
-  /* 30 */ { kind: 'assign', file, line: 247, column: 5, text: 'steady := steady and quorate', field: 'steady' },
-  /* 31 */ { kind: 'if', file, line: 278, column: 8, text: 'standing != Evicted' },
-  /* 32 */ { kind: 'assign', file, line: 279, column: 7, text: 'standing := Left', field: 'standing' },
-  /* 33 */ { kind: 'when', file, line: 286, column: 10, text: 'r.at == at', reason: 'the message belongs to another exchange' },
-  /* 34 */ { kind: 'when', file, line: 287, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
-  /* 35 */ { kind: 'assign', file, line: 288, column: 5, text: 'reports[peer] := r', field: 'reports' },
-  /* 36 */ { kind: 'when', file, line: 293, column: 10, text: 'stamp == at', reason: 'the message belongs to another exchange' },
-  /* 37 */ { kind: 'when', file, line: 294, column: 10, text: 'phase == Installing', reason: 'not asked' },
-  /* 38 */ { kind: 'assign', file, line: 295, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
-  /* 39 */ { kind: 'if', file, line: 296, column: 8, text: 'members subset ready' },
-  /* 40 */ { kind: 'when', file, line: 302, column: 10, text: 'stamp == at and phase == Blocked', reason: 'no decision is pending' },
-  /* 41 */ { kind: 'when', file, line: 303, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'the named node has no state to continue from' },
-  /* 42 */ { kind: 'assign', file, line: 308, column: 5, text: 'named := Some(who)', field: 'named' },
-  /* 43 */ { kind: 'when', file, line: 314, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 44 */ { kind: 'assign', file, line: 315, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
-  /* 45 */ { kind: 'assign', file, line: 316, column: 5, text: 'position := 0', field: 'position' },
-  /* 46 */ { kind: 'when', file, line: 321, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
-  /* 47 */ { kind: 'when', file, line: 322, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
-  /* 48 */ { kind: 'if', file, line: 327, column: 8, text: 'peer == self' },
-  /* 49 */ { kind: 'assign', file, line: 327, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
-  /* 50 */ { kind: 'when', file, line: 178, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
-  /* 51 */ { kind: 'if', file, line: 179, column: 8, text: 'unsavedViews[0] == at' },
-  /* 52 */ { kind: 'assign', file, line: 180, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
-  /* 53 */ { kind: 'when', file, line: 208, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 54 */ { kind: 'assign', file, line: 209, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 55 */ { kind: 'when', file, line: 213, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 56 */ { kind: 'assign', file, line: 214, column: 5, text: 'closing := true', field: 'closing' },
-  /* 57 */ { kind: 'assign', file, line: 216, column: 5, text: 'company := company & (along + { self })', field: 'company' },
-  /* 58 */ { kind: 'when', file, line: 220, column: 10, text: 'config.enabled', reason: 'this node has no group with views' },
-  /* 59 */ { kind: 'assign', file, line: 221, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
-  /* 60 */ { kind: 'assign', file, line: 222, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 61 */ { kind: 'assign', file, line: 223, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
-  /* 62 */ { kind: 'assign', file, line: 224, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
-  /* 63 */ { kind: 'assign', file, line: 228, column: 5, text: 'closing := false', field: 'closing' },
-  /* 64 */ { kind: 'assign', file, line: 229, column: 5, text: 'position := 0', field: 'position' },
-  /* 65 */ { kind: 'where', file, line: 231, column: 34, text: 'result.ring == ring' },
-  /* 66 */ { kind: 'assign', file, line: 236, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
-  /* 67 */ { kind: 'when', file, line: 237, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
-  /* 68 */ { kind: 'if', file, line: 240, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
-  /* 69 */ { kind: 'when', file, line: 262, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
-  /* 70 */ { kind: 'if', file, line: 269, column: 12, text: 'peer == self and which == incarnation' },
-  /* 71 */ { kind: 'if', file, line: 334, column: 8, text: 'standing == Evicted or standing == Left' },
-  /* 72 */ { kind: 'assign', file, line: 337, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
-  /* 73 */ { kind: 'where', file, line: 339, column: 23, text: 'phase == Stable and not closing' },
-  /* 74 */ { kind: 'when', file, line: 346, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
-  /* 75 */ { kind: 'when', file, line: 353, column: 10, text: 'standing == Left', reason: 'only a process that left can rejoin' },
-  /* 76 */ { kind: 'assign', file, line: 354, column: 5, text: 'standing := Active', field: 'standing' },
-  /* 77 */ { kind: 'where', file, line: 356, column: 21, text: 'v.id == id' },
-  /* 78 */ { kind: 'assign', file, line: 357, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
-  /* 79 */ { kind: 'where', file, line: 359, column: 30, text: 'later(m.view, id)' },
-  /* 80 */ { kind: 'assign', file, line: 359, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
-  /* 81 */ { kind: 'assign', file, line: 360, column: 5, text: 'company := { self }', field: 'company' },
-  /* 82 */ { kind: 'assign', file, line: 361, column: 5, text: 'steady := false', field: 'steady' },
-  /* 83 */ { kind: 'assign', file, line: 366, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 84 */ { kind: 'assign', file, line: 367, column: 5, text: 'standing := Clean', field: 'standing' },
-  /* 85 */ { kind: 'assign', file, line: 368, column: 5, text: 'view := None', field: 'view' },
-  /* 86 */ { kind: 'assign', file, line: 369, column: 5, text: 'company := {}', field: 'company' },
-  /* 87 */ { kind: 'assign', file, line: 370, column: 5, text: 'steady := false', field: 'steady' },
-  /* 88 */ { kind: 'when', file, line: 376, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
+  /* 0 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 45, column: 8, text: 'filters[group].standing != Evicted' },
+  /* 1 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 46, column: 7, text: 'filters[group].standing := Left', field: 'filters' },
+  /* 2 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 64, column: 10, text: 'isInView(f)', reason: 'no view is open' },
+  /* 3 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 65, column: 10, text: 'idOf(f.view) == Some(id)', reason: 'sent in another view' },
+  /* 4 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 66, column: 8, text: 'peer == self' },
+  /* 5 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 66, column: 23, text: 'filters[group].pending := drop(f.pending, 1)', field: 'filters' },
+  /* 6 */ { kind: 'if', file: 'spec/groups/view-filter-process.mu', line: 72, column: 8, text: 'filters[group].pending != []' },
+  /* 7 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 73, column: 5, text: 'filters[group].pending := []', field: 'filters' },
+  /* 8 */ { kind: 'assign', file, line: 127, column: 5, text: 'filters[group].stage := stage', field: 'filters' },
+  /* 9 */ { kind: 'when', file, line: 128, column: 10, text: 'group == ""', reason: 'it is a further group' },
+  /* 10 */ { kind: 'assign', file, line: 130, column: 20, text: 'become Exchanging', field: 'phase' },
+  /* 11 */ { kind: 'assign', file, line: 131, column: 20, text: 'become Blocked', field: 'phase' },
+  /* 12 */ { kind: 'assign', file, line: 132, column: 30, text: 'become Installing', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 133, column: 12, text: 'become Stable', field: 'phase' },
+  /* 14 */ { kind: 'if', file, line: 141, column: 8, text: 'group == ""' },
+  /* 15 */ { kind: 'assign', file, line: 141, column: 22, text: 'memory := Some(latest)', field: 'memory' },
+  /* 16 */ { kind: 'assign', file, line: 141, column: 54, text: 'memories[group] := latest', field: 'memories' },
+  /* 17 */ { kind: 'assign', file, line: 147, column: 5, text: 'filters[group].position := filters[group].position + 1', field: 'filters' },
+  /* 18 */ { kind: 'assign', file, line: 154, column: 5, text: 'filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)', field: 'filters' },
+  /* 19 */ { kind: 'when', file, line: 161, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 20 */ { kind: 'assign', file, line: 162, column: 5, text: 'filters[group].exchange.at.round := filters[group].exchange.at.round + 1', field: 'filters' },
+  /* 21 */ { kind: 'assign', file, line: 163, column: 5, text: 'filters[group].position := 0', field: 'filters' },
+  /* 22 */ { kind: 'when', file, line: 169, column: 10, text: 'verdict is Some(quorate)', reason: 'the ring\'s quorum is not known yet' },
+  /* 23 */ { kind: 'when', file, line: 176, column: 10, text: 'downNodes != {} and isUndecided(group)', reason: 'no decision depends on an absent node' },
+  /* 24 */ { kind: 'when', file, line: 183, column: 10, text: 'members subset keys(x.reports)', reason: 'some members have not reported' },
+  /* 25 */ { kind: 'if', file, line: 187, column: 12, text: 'filters[group].stage != Halted(why)' },
+  /* 26 */ { kind: 'assign', file, line: 192, column: 9, text: 'filters[group].exchange := Exchange(at: x.at, reports: x.reports)', field: 'filters' },
+  /* 27 */ { kind: 'if', file, line: 195, column: 12, text: 'not config.uniqueQuorum' },
+  /* 28 */ { kind: 'assign', file, line: 195, column: 38, text: 'witnessedGroups := witnessedGroups + { group }', field: 'witnessedGroups' },
+  /* 29 */ { kind: 'if', file, line: 196, column: 12, text: 'config.awaitsSaves' },
+  /* 30 */ { kind: 'assign', file, line: 197, column: 11, text: 'unsavedViews := append(unsavedViews, UnsavedView(group, at: x.at))', field: 'unsavedViews' },
+  /* 31 */ { kind: 'if', file, line: 216, column: 8, text: 'get(coming.members, self) == Some(f.incarnation)' },
+  /* 32 */ { kind: 'assign', file, line: 217, column: 7, text: 'filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }', field: 'filters' },
+  /* 33 */ { kind: 'if', file, line: 220, column: 15, text: 'f.standing == Active and mustDiscard(f.view, coming, cause)' },
+  /* 34 */ { kind: 'assign', file, line: 221, column: 7, text: 'filters[group].standing := Evicted', field: 'filters' },
+  /* 35 */ { kind: 'if', file, line: 224, column: 15, text: 'f.standing == Active' },
+  /* 36 */ { kind: 'when', file, line: 246, column: 10, text: 'group not in filters and group != "" and config.opens', reason: 'the group is known, or cannot be opened' },
+  /* 37 */ { kind: 'assign', file, line: 247, column: 5, text: 'filters[group] := newFilter(filterRing, Left) with { incarnation: incarnation }', field: 'filters' },
+  /* 38 */ { kind: 'if', file, line: 248, column: 8, text: 'members != {}' },
+  /* 39 */ { kind: 'assign', file, line: 252, column: 5, text: 'filters[group].exchange.at := Stamp(ring: filterRing, round: 0)', field: 'filters' },
+  /* 40 */ { kind: 'assign', file, line: 253, column: 5, text: 'filters[group].position := 0', field: 'filters' },
+  /* 41 */ { kind: 'assign', file, line: 295, column: 5, text: 'verdict := Some(ringQuorate and mostTakePart())', field: 'verdict' },
+  /* 42 */ { kind: 'assign', file, line: 296, column: 5, text: 'early := None', field: 'early' },
+  /* 43 */ { kind: 'assign', file, line: 299, column: 5, text: 'filters[group].steady := filters[group].steady and quorate', field: 'filters' },
+  /* 44 */ { kind: 'when', file, line: 353, column: 10, text: 'r.at == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
+  /* 45 */ { kind: 'when', file, line: 354, column: 10, text: 'isUndecided(group)', reason: 'decided' },
+  /* 46 */ { kind: 'assign', file, line: 355, column: 5, text: 'filters[group].exchange.reports[peer] := r', field: 'filters' },
+  /* 47 */ { kind: 'when', file, line: 360, column: 10, text: 'stamp == filters[group].exchange.at', reason: 'the message belongs to another exchange' },
+  /* 48 */ { kind: 'when', file, line: 361, column: 10, text: 'filters[group].stage is Storing(coming, before, cause, superseded)', reason: 'not asked' },
+  /* 49 */ { kind: 'if', file, line: 363, column: 8, text: 'members subset ready' },
+  /* 50 */ { kind: 'assign', file, line: 365, column: 7, text: 'filters[group].exchange := Exchange(at: stamp)', field: 'filters' },
+  /* 51 */ { kind: 'when', file, line: 374, column: 10, text: 'stamp == f.exchange.at', reason: 'no decision is pending' },
+  /* 52 */ { kind: 'if', file, line: 375, column: 8, text: 'who in contenders(f.stage)' },
+  /* 53 */ { kind: 'if', file, line: 377, column: 15, text: 'f.stage is Halted(_) and isEligible(f.exchange, who)' },
+  /* 54 */ { kind: 'assign', file, line: 378, column: 7, text: 'filters[group].exchange.named := Some(who)', field: 'filters' },
+  /* 55 */ { kind: 'when', file, line: 385, column: 10, text: 'stamp == x.at and isUndecided(group)', reason: 'no decision is pending' },
+  /* 56 */ { kind: 'assign', file, line: 386, column: 5, text: 'filters[group].exchange := x with { down: x.down + nodes, witnessed: x.witnessed + (if witnessed then nodes else {}) }', field: 'filters' },
+  /* 57 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 12, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
+  /* 58 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 13, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 59 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 14, column: 5, text: 'filters[group] := filters[group] with { incarnation: incarnation, standing: Clean, view: None, company: {}, steady: false }', field: 'filters' },
+  /* 60 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 10, text: 'get(filters, group) is Some(f) and f.standing == Left', reason: 'only a process that left can rejoin' },
+  /* 61 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 29, column: 45, text: 'f.standing == Left', reason: 'only a process that left can rejoin' },
+  /* 62 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 31, column: 5, text: 'filters[group] := f with { standing: Active, view: own, company: { self }, steady: false }', field: 'filters' },
+  /* 63 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 32, column: 39, text: 'later(m.view, id)' },
+  /* 64 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 10, text: 'get(filters, group) is Some(f) and f.standing in { Clean, Active }', reason: 'it is not in the group' },
+  /* 65 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 39, column: 45, text: 'f.standing in { Clean, Active }', reason: 'it is not in the group' },
+  /* 66 */ { kind: 'where', file: 'spec/groups/view-filter-process.mu', line: 53, column: 43, text: 'f.standing in { Clean, Active }' },
+  /* 67 */ { kind: 'assign', file: 'spec/groups/view-filter-process.mu', line: 54, column: 7, text: 'filters[group].pending := append(f.pending, body)', field: 'filters' },
+  /* 68 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 55, column: 12, text: 'f.view is Some(v) and isInView(f) and not closing', reason: 'it waits for the next view' },
+  /* 69 */ { kind: 'when', file: 'spec/groups/view-filter-process.mu', line: 55, column: 34, text: 'isInView(f) and not closing', reason: 'it waits for the next view' },
+  /* 70 */ { kind: 'when', file, line: 207, column: 10, text: 'owner == "ViewFilter" and unsavedViews != []', reason: 'another machine waits for it' },
+  /* 71 */ { kind: 'assign', file, line: 209, column: 5, text: 'unsavedViews := drop(unsavedViews, 1)', field: 'unsavedViews' },
+  /* 72 */ { kind: 'when', file, line: 210, column: 10, text: 'get(filters, saved.group) is Some(f) and f.exchange.at == saved.at', reason: 'another exchange has begun' },
+  /* 73 */ { kind: 'when', file, line: 210, column: 51, text: 'f.exchange.at == saved.at', reason: 'another exchange has begun' },
+  /* 74 */ { kind: 'when', file, line: 232, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 75 */ { kind: 'assign', file, line: 233, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 76 */ { kind: 'if', file, line: 234, column: 8, text: 'config.enabled' },
+  /* 77 */ { kind: 'assign', file, line: 234, column: 25, text: 'filters[""].incarnation := incarnation', field: 'filters' },
+  /* 78 */ { kind: 'where', file, line: 235, column: 30, text: 'memoryOwner != ""' },
+  /* 79 */ { kind: 'assign', file, line: 236, column: 7, text: 'memories[memoryOwner] := m', field: 'memories' },
+  /* 80 */ { kind: 'assign', file, line: 237, column: 7, text: 'memory := None', field: 'memory' },
+  /* 81 */ { kind: 'if', file, line: 239, column: 8, text: 'config.firstName in memories' },
+  /* 82 */ { kind: 'assign', file, line: 239, column: 39, text: 'memory := Some(memories[config.firstName])', field: 'memory' },
+  /* 83 */ { kind: 'assign', file, line: 240, column: 5, text: 'memories := memories - { config.firstName }', field: 'memories' },
+  /* 84 */ { kind: 'assign', file, line: 241, column: 5, text: 'memoryOwner := config.firstName', field: 'memoryOwner' },
+  /* 85 */ { kind: 'when', file, line: 260, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 86 */ { kind: 'assign', file, line: 261, column: 5, text: 'closing := true', field: 'closing' },
+  /* 87 */ { kind: 'assign', file, line: 263, column: 31, text: 'filters[group].company := f.company & (along + { self })', field: 'filters' },
+  /* 88 */ { kind: 'when', file, line: 267, column: 10, text: 'config.enabled or config.opens', reason: 'this node has no group with views' },
+  /* 89 */ { kind: 'assign', file, line: 268, column: 5, text: 'filters := { group: f with { steady: f.steady and verdict == Some(true) } for group, f in filters where group == "" or f.standing != Left }', field: 'filters' },
+  /* 90 */ { kind: 'assign', file, line: 273, column: 5, text: 'filterRing := ring', field: 'filterRing' },
+  /* 91 */ { kind: 'assign', file, line: 274, column: 5, text: 'ringNodes := installed', field: 'ringNodes' },
+  /* 92 */ { kind: 'assign', file, line: 275, column: 5, text: 'members := installed & (config.participants ?? installed)', field: 'members' },
+  /* 93 */ { kind: 'assign', file, line: 276, column: 5, text: 'closing := false', field: 'closing' },
+  /* 94 */ { kind: 'assign', file, line: 277, column: 5, text: 'downNodes := {}', field: 'downNodes' },
+  /* 95 */ { kind: 'assign', file, line: 278, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 96 */ { kind: 'where', file, line: 279, column: 34, text: 'result.ring == ring' },
+  /* 97 */ { kind: 'assign', file, line: 284, column: 5, text: 'early := Some(EarlyQuorum(ring: ring, quorate: quorate))', field: 'early' },
+  /* 98 */ { kind: 'when', file, line: 285, column: 10, text: 'ring == filterRing', reason: 'of another ring' },
+  /* 99 */ { kind: 'if', file, line: 290, column: 10, text: 'verdict != before and isUndecided(group)' },
+  /* 100 */ { kind: 'when', file, line: 314, column: 10, text: 'not config.uniqueQuorum and not nodes - ringNodes subset downNodes', reason: 'no group waits for these nodes' },
+  /* 101 */ { kind: 'assign', file, line: 315, column: 5, text: 'downNodes := downNodes + (nodes - ringNodes)', field: 'downNodes' },
+  /* 102 */ { kind: 'when', file, line: 320, column: 10, text: 'get(filters, group) is Some(f) and (f.stage is Halted(_) or contenders(f.stage) != {})', reason: 'nothing is blocked here' },
+  /* 103 */ { kind: 'when', file, line: 320, column: 46, text: 'f.stage is Halted(_) or contenders(f.stage) != {}', reason: 'nothing is blocked here' },
+  /* 104 */ { kind: 'when', file, line: 322, column: 10, text: 'isEligible(f.exchange, who) or who in contenders(f.stage)', reason: 'the named node has no state to continue from' },
+  /* 105 */ { kind: 'when', file, line: 335, column: 10, text: 'takesPart(peer)', reason: 'the sender is not a participant' },
+  /* 106 */ { kind: 'if', file, line: 336, column: 8, text: 'size(filters) < 2 * mostViewGroups' },
+  /* 107 */ { kind: 'when', file, line: 337, column: 10, text: 'group in filters', reason: 'this node does not take part in the group' },
+  /* 108 */ { kind: 'if', file, line: 345, column: 12, text: 'peer == self and which == filters[group].incarnation' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {
   state: [
     { name: 'incarnation', shape: { kind: 'int' }, durable: true },
     { name: 'memory', shape: { kind: 'option', of: MemoryShape }, durable: true },
-    { name: 'at', shape: StampShape, durable: false },
+    { name: 'memoryOwner', shape: { kind: 'text' }, durable: true },
+    { name: 'memories', shape: { kind: 'map', key: { kind: 'text' }, of: MemoryShape }, durable: true },
+    { name: 'filters', shape: { kind: 'map', key: { kind: 'text' }, of: FilterShape }, durable: false },
+    { name: 'filterRing', shape: RingShape, durable: false },
+    { name: 'ringNodes', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'verdict', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
     { name: 'early', shape: { kind: 'option', of: EarlyShape }, durable: false },
-    { name: 'standing', shape: StandingShape, durable: false },
-    { name: 'view', shape: { kind: 'option', of: ViewShape }, durable: false },
-    { name: 'company', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'steady', shape: { kind: 'bool' }, durable: false },
     { name: 'closing', shape: { kind: 'bool' }, durable: false },
-    { name: 'pending', shape: { kind: 'list', of: { kind: 'text' } }, durable: false },
-    { name: 'position', shape: { kind: 'int' }, durable: false },
-    { name: 'unsavedViews', shape: { kind: 'list', of: StampShape }, durable: false },
-    {
-      name: 'reports',
-      shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape },
-      durable: false,
-      phases: ['Exchanging', 'Blocked', 'Installing'],
-    },
-    {
-      name: 'named',
-      shape: { kind: 'option', of: { kind: 'node' } },
-      durable: false,
-      phases: ['Exchanging', 'Blocked'],
-    },
-    { name: 'reason', shape: ReasonShape, durable: false, phases: ['Blocked'] },
-    { name: 'next', shape: { kind: 'option', of: ViewShape }, durable: false, phases: ['Installing'] },
-    { name: 'ready', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Installing'] },
-    { name: 'cause', shape: CauseShape, durable: false, phases: ['Installing'] },
+    { name: 'unsavedViews', shape: { kind: 'list', of: UnsavedViewShape }, durable: false },
+    { name: 'downNodes', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'witnessedGroups', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ViewFilterState, Open<ViewFilterState>>(before, write),
 }
 
-/** spec/groups/view-filter.mu:51 */
+/** spec/groups/view-filter.mu:54 */
 export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
-  hears: SaveEnded | CameAlong | RingInstalled | Quorum | Heard | ToGroup | LeaveGroup | Returns | Restarted | Name,
-  emits: Published | Cast | Judged | AwaitSave | Dropped | Gone | Received,
+  hears: Restarted
+    | Returns
+    | LeaveGroup
+    | ToGroup
+    | SaveEnded
+    | CameAlong
+    | RingInstalled
+    | Quorum
+    | NodesDown
+    | Name
+    | Heard,
+  emits: Gone | Received | Dropped | Published | Cast | Judged | AwaitSave,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'groups/view-filter',
-  hash: '71e1f1911f73ae7de19755d93a38771a6186e311587cb07e2e4861d673a4147f',
+  hash: 'eb00dce3f6aab33237290566e73db9377e818a995d7494222c6f59911a85a9fd',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,
   timers: [],
   receives: [],
   hears: [
+    RestartedShape,
+    ReturnsShape,
+    LeaveGroupShape,
+    ToGroupShape,
     SaveEndedShape,
     CameAlongShape,
     RingInstalledShape,
     QuorumShape,
-    HeardShape,
-    ToGroupShape,
-    LeaveGroupShape,
-    ReturnsShape,
-    RestartedShape,
+    NodesDownShape,
     NameShape,
+    HeardShape,
   ],
   sends: [],
-  emits: [PublishedShape, CastShape, JudgedShape, AwaitSaveShape, DroppedShape, GoneShape, ReceivedShape],
+  emits: [GoneShape, ReceivedShape, DroppedShape, PublishedShape, CastShape, JudgedShape, AwaitSaveShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),
   step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
-  quick: quickStep(rules, copy, settle),
+  quick: quickStep(rules, copy),
 }

@@ -3,7 +3,22 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { alter, append, drop, emptySet, size } from '../../src/core/ops.ts'
+import {
+  alter,
+  append,
+  drop,
+  dropKeys,
+  emptyMap,
+  emptySet,
+  first,
+  get,
+  has,
+  pairs,
+  put,
+  size,
+  union,
+  without,
+} from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
@@ -13,10 +28,11 @@ import {
   configure,
   firstState,
   ignoring,
+  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, same } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import {
   type CameAlong,
@@ -49,15 +65,15 @@ import {
   RingInstalledShape,
   type ToGroup,
   ToGroupShape,
+  mostViewGroups,
 } from '../groups/view-filter-messages.ts'
 import {
   type Deliver,
   DeliverShape,
-  type GroupMessage,
-  GroupMessageShape,
   type Multicast,
   MulticastShape,
   type Payload,
+  PayloadShape,
   type Regular,
   RegularShape,
   type Ring,
@@ -72,13 +88,13 @@ import {
 import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.ts'
 
 /**
- * The service for a group with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
- * to the local process, which is a client of the node. A node has one such group, with one process in it. A process is *clean* if it
- * joins without application state.
+ * The service for groups with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
+ * to the local processes, which are clients of the node. A node has one process in each group, and a client is in one group. A process
+ * is *clean* if it joins without application state. A group is either configured on all nodes, or opened by an application on any node.
  *
- * Messages. The filters' messages travel as `FilterMcast` in the ring's total order. On a new ring they are held until the services
- * have synchronised. On the wire each is a multicast to a CPG group that no process joins, so corosync orders it and delivers it to no
- * client. Clients use the `View…` signals below.
+ * Messages. The filters' messages travel as `FilterMcast` in the ring's total order, or as `OpenedMcast` for an opened group. On a new
+ * ring they are held until the services have synchronised. On the wire each is a multicast to a CPG group that no process joins, so
+ * corosync orders it and delivers it to no client. Clients use the `View…` signals below.
  *
  * In a normal run, a client requests `ViewJoin`, the filter installs a view, and the client receives it as a `ViewEvent`. Each
  * `ViewSend` then reaches the members as `ViewDeliver`. `ViewLeave` is confirmed by `ViewLeft`.
@@ -88,7 +104,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  */
 
 const file = 'spec/groups/views.mu'
-const { int, sum } = partialOps(file)
+const { int, sum, valueAt } = partialOps(file)
 
 /** The result of a request. The names are those of cs_error_t. (spec/groups/views.mu:21) */
 export type ViewResult =
@@ -102,20 +118,21 @@ export type ViewResult =
   | 'NotSupported'
 
 /**
- * From a client, which the host identifies by a number: join the group, without state or with the state of `view`.
- * (spec/groups/views.mu:26)
+ * From a client, which the host identifies by a number: join the group, without state or with the state of `view`. With `opens`, the
+ * group need not be configured. (spec/groups/views.mu:27)
  */
 export type ViewJoin = Rec & {
   readonly kind: 'ViewJoin'
   readonly client: number
   readonly group: string
   readonly view: ViewId | null
+  readonly opens: boolean
 }
 
-/** spec/groups/views.mu:27 */
+/** spec/groups/views.mu:28 */
 export type ViewLeave = Rec & { readonly kind: 'ViewLeave'; readonly client: number }
 
-/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:29) */
+/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:30) */
 export type ViewSend = Rec & {
   readonly kind: 'ViewSend'
   readonly client: number
@@ -123,15 +140,15 @@ export type ViewSend = Rec & {
   readonly size: number
 }
 
-/** The client has finalised or disconnected. (spec/groups/views.mu:31) */
+/** The client has finalised or disconnected. (spec/groups/views.mu:32) */
 export type ViewFinalize = Rec & { readonly kind: 'ViewFinalize'; readonly client: number }
 
-/** To a client: the result of its last request. (spec/groups/views.mu:34) */
+/** To a client: the result of its last request. (spec/groups/views.mu:35) */
 export type ViewAnswer = Rec & { readonly kind: 'ViewAnswer'; readonly client: number; readonly result: ViewResult }
 
 /**
  * To the client in the group: a membership event, a message of the view, and the number of its undelivered messages that were dropped.
- * (spec/groups/views.mu:36)
+ * (spec/groups/views.mu:37)
  */
 export type ViewEvent = Rec & {
   readonly kind: 'ViewEvent'
@@ -140,7 +157,7 @@ export type ViewEvent = Rec & {
   readonly event: Event
 }
 
-/** spec/groups/views.mu:37 */
+/** spec/groups/views.mu:38 */
 export type ViewDeliver = Rec & {
   readonly kind: 'ViewDeliver'
   readonly client: number
@@ -149,19 +166,19 @@ export type ViewDeliver = Rec & {
   readonly node: NodeId
 }
 
-/** spec/groups/views.mu:38 */
+/** spec/groups/views.mu:39 */
 export type ViewDropped = Rec & { readonly kind: 'ViewDropped'; readonly client: number; readonly count: number }
 
-/** To a client: its leave is complete. (spec/groups/views.mu:40) */
+/** To a client: its leave is complete. (spec/groups/views.mu:41) */
 export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: number }
 
 /**
  * The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted.
- * (spec/groups/views.mu:43)
+ * (spec/groups/views.mu:44)
  */
 export type Presence = 'Present' | 'Going' | 'Outcast'
 
-/** spec/groups/views.mu:44 */
+/** spec/groups/views.mu:45 */
 export type Process = Rec & { readonly client: number; readonly presence: Presence }
 
 export const ViewResultShape: EnumShape = {
@@ -187,6 +204,7 @@ export const ViewJoinShape: RecordShape = {
     { name: 'client', shape: { kind: 'int' } },
     { name: 'group', shape: { kind: 'text' } },
     { name: 'view', shape: { kind: 'option', of: ViewIdShape } },
+    { name: 'opens', shape: { kind: 'bool' } },
   ],
 }
 
@@ -274,20 +292,21 @@ export const ProcessShape: RecordShape = {
 
 const ViewAnswer$ = maker<ViewAnswer>('kind', 'client', 'result')
 const Process$ = maker<Process>('client', 'presence')
-const Restarted$ = maker<Restarted>('kind')
-const Returns$ = maker<Returns>('kind', 'known')
-const ToGroup$ = maker<ToGroup>('kind', 'body')
+const Restarted$ = maker<Restarted>('kind', 'group')
+const Returns$ = maker<Returns>('kind', 'known', 'group')
+const ToGroup$ = maker<ToGroup>('kind', 'body', 'group')
 const ViewEvent$ = maker<ViewEvent>('kind', 'client', 'position', 'event')
 const ViewDeliver$ = maker<ViewDeliver>('kind', 'client', 'view', 'body', 'node')
 const ViewDropped$ = maker<ViewDropped>('kind', 'client', 'count')
-const ViewLeft$ = maker<ViewLeft>('kind', 'client')
 const FilterMcast$ = maker<Payload>('kind', 'group', 'message')
+const OpenedMcast$ = maker<Payload>('kind', 'group', 'participants', 'message')
 const Multicast$ = maker<Multicast>('kind', 'payload')
-const Heard$ = maker<Heard>('kind', 'message', 'from')
+const Heard$ = maker<Heard>('kind', 'message', 'from', 'group')
 const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
-const LeaveGroup$ = maker<LeaveGroup>('kind')
+const LeaveGroup$ = maker<LeaveGroup>('kind', 'group')
+const ViewLeft$ = maker<ViewLeft>('kind', 'client')
 
 /**
  * The size of the largest message. Clients split larger data, because a node retains each message until it is delivered back, and
@@ -299,25 +318,37 @@ export const largest: number = 65536
 export const overhead: number = 200
 
 export interface ViewsConfig {
-  /** The name of the group; without one this node has none. */
+  /** The name of the filter's first group. */
   readonly group: string | null
-  /** The number of bytes that may be in flight or retained for the next view before the process gets `TryAgain`. */
+  /** The names of the other configured groups. */
+  readonly further: SortedSet<string>
+  /** Whether applications may open groups. Daemons set this. */
+  readonly opens: boolean
+  /**
+   * The list of participants that the filter has, or the empty set. An opened group needs the same list on all its nodes.
+   */
+  readonly listed: SortedSet<NodeId>
+  /**
+   * For each group, the number of bytes that may be in flight or retained for the next view before the process gets `TryAgain`.
+   */
   readonly underWay: number
 }
 
 export interface ViewsState {
-  /** The local process, from its join until its leave is complete. */
-  readonly ours: Process | null
-  /** The last process with state was evicted, and no clean process has joined since. */
-  readonly evicted: boolean
   /**
-   * The sizes of the process's messages that have not been delivered back to this node yet, including their headers.
+   * The local process of each group, from its join until its leave is complete. All these variables use the filter's keys.
    */
-  readonly owed: List<number>
+  readonly attendees: SortedMap<string, Process>
+  /** The groups whose last process with state was evicted, and which no clean process has joined since. */
+  readonly evictedFrom: SortedSet<string>
+  /**
+   * The sizes of each process's messages that have not been delivered back to this node yet, including their headers.
+   */
+  readonly owing: SortedMap<string, List<number>>
   readonly ring: Ring | null
   readonly synchronised: boolean
   /** The messages that wait for the end of the synchronisation. */
-  readonly held: List<GroupMessage>
+  readonly held: List<Payload>
   readonly armed: SortedSet<Named>
 }
 
@@ -328,12 +359,12 @@ type ViewsWork = Work<ViewsConfig, ViewsState>
 /** The state before `start`. */
 function fresh(): ViewsState {
   return {
-    ours: null,
-    evicted: false,
-    owed: List.of<number>(),
+    attendees: emptyMap<string, Process>(),
+    evictedFrom: emptySet<string>(),
+    owing: emptyMap<string, List<number>>(),
     ring: null,
     synchronised: false,
-    held: List.of<GroupMessage>(),
+    held: List.of<Payload>(),
     armed: emptySet(),
   }
 }
@@ -341,9 +372,9 @@ function fresh(): ViewsState {
 /** A state to write to. */
 function copy(state: ViewsState): Open<ViewsState> {
   return {
-    ours: state.ours,
-    evicted: state.evicted,
-    owed: state.owed,
+    attendees: state.attendees,
+    evictedFrom: state.evictedFrom,
+    owing: state.owing,
     ring: state.ring,
     synchronised: state.synchronised,
     held: state.held,
@@ -362,9 +393,14 @@ function react(name: string): Reaction<ViewsWork> {
     .with('Published', () => (x, { body }) => onPublished(x, body as Published))
     .with('Received', () => (x, { body }) => onReceived(x, body as Received))
     .with('Dropped', () => (x, { body }) => onDropped(x, body as Dropped))
-    .with('Gone', () => x => onGone(x))
+    .with('Gone', () => (x, { body }) => onGone(x, body as Gone))
     .with('Cast', () => (x, { body }) => onCast(x, body as Cast))
-    .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
+    .with('Deliver', () => onlyFor(
+      'payload',
+      ['FilterMcast', 'OpenedMcast'],
+      'of another service',
+      (x, { body }) => onDeliver(x, body as Deliver),
+    ))
     .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
@@ -372,30 +408,31 @@ function react(name: string): Reaction<ViewsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/views.mu:74 */
-function onViewJoin(x: ViewsWork, { client, group, view: known }: ViewJoin): void {
+/** spec/groups/views.mu:91 */
+function onViewJoin(x: ViewsWork, { client, group: name2, view: known, opens }: ViewJoin): void {
   const { state } = x
-  const result = admission(x, client, group, known)
+  const result = admission(x, client, name2, known, opens)
   x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
   if (!x.asked(3, result === 'Ok')) return x.refuse(3) // it may not join now
-  state.ours = x.wrote(4, Process$({ client, presence: 'Present' }))
+  const group = keyOf(x, name2)
+  state.attendees = x.wrote(4, put(state.attendees, group, Process$({ client, presence: 'Present' })))
   if (known === null) {
-    state.evicted = x.wrote(5, false)
-    x.emit(Restarted$({ kind: 'Restarted' }))
+    state.evictedFrom = x.wrote(5, without(state.evictedFrom, setOf<string>([group])))
+    x.emit(Restarted$({ kind: 'Restarted', group }))
   } else {
-    x.emit(Returns$({ kind: 'Returns', known }))
+    x.emit(Returns$({ kind: 'Returns', known, group }))
   }
 }
 
-/** spec/groups/views.mu:108 */
+/** spec/groups/views.mu:132 */
 function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   const { state } = x
-  const one = state.ours
+  const group = groupOf(x, client)
   matched: {
-    if (one !== null) {
-      if (x.asked(6, one.client === client && one.presence !== 'Going')) {
+    if (group !== null) {
+      if (x.asked(6, valueAt(state.attendees, group, '133:43').presence !== 'Going')) {
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result: 'Ok' }))
-        beginLeave(x, one)
+        beginLeave(x, group)
         break matched
       }
     }
@@ -406,30 +443,31 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   }
 }
 
-/** spec/groups/views.mu:117 */
+/** spec/groups/views.mu:140 */
 function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const { state } = x
-  if (!x.asked(7, state.ours !== null)) return x.refuse(7) // its process is not in the group
-  const one = state.ours
-  if (one !== null) {
-    // its process is not in the group
-    if (!x.asked(8, one.client === client && one.presence !== 'Going')) return x.refuse(8)
-    beginLeave(x, one)
+  if (!x.asked(7, groupOf(x, client) !== null)) return x.refuse(7) // its process is in no group
+  const group = groupOf(x, client)
+  if (group !== null) {
+    // its process is in no group
+    if (!x.asked(8, valueAt(state.attendees, group, '141:45').presence !== 'Going')) return x.refuse(8)
+    beginLeave(x, group)
   } else {}
 }
 
-/** spec/groups/views.mu:133 */
+/** spec/groups/views.mu:159 */
 function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend): void {
   const { state } = x
-  const one = state.ours
+  const group = groupOf(x, client)
   matched: {
-    if (one !== null) {
-      if (x.asked(9, one.client === client && one.presence === 'Present')) {
-        const result = capacity(x, bytes)
+    if (group !== null) {
+      if (x.asked(9, valueAt(state.attendees, group, '160:43').presence === 'Present')) {
+        const sizes = get(state.owing, group) ?? List.of<number>()
+        const result = capacity(x, sizes, bytes)
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
         if (!x.asked(10, result === 'Ok')) return x.refuse(10) // the message is too large, or the send queue is full
-        state.owed = x.wrote(11, append(state.owed, int(bytes + overhead, '139:30')))
-        x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
+        state.owing = x.wrote(11, put(state.owing, group, append(sizes, int(bytes + overhead, '165:37'))))
+        x.emit(ToGroup$({ kind: 'ToGroup', body: body2, group }))
         break matched
       }
     }
@@ -440,124 +478,145 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   }
 }
 
-/** spec/groups/views.mu:153 */
-function onPublished(x: ViewsWork, { position, event }: Published): void {
+/** spec/groups/views.mu:179 */
+function onPublished(x: ViewsWork, { position, event, group }: Published): void {
   const { state } = x
-  if (!x.asked(12, state.ours !== null)) return x.refuse(12) // nobody is in the group here
-  const one = state.ours
+  if (!x.asked(12, get(state.attendees, group) !== null)) return x.refuse(12) // no process is in the group here
+  const one = get(state.attendees, group)
   if (one !== null) {
-    if (event.kind === 'Evicts') {
-      state.evicted = x.wrote(13, true)
-      if (x.asked(14, one.presence === 'Present')) {
-        state.ours = x.wrote(15, alter(one, { presence: 'Outcast' }))
+    if (x.asked(13, event.kind === 'Evicts')) {
+      state.evictedFrom = x.wrote(14, union(state.evictedFrom, setOf<string>([group])))
+      if (x.asked(15, one.presence === 'Present')) {
+        state.attendees = x.wrote(
+          16,
+          put(state.attendees, group, alter(valueAt(state.attendees, group, '183:36'), { presence: 'Outcast' })),
+        )
       }
-    } else {
-      x.ignore('it stays')
     }
     x.emit(ViewEvent$({ kind: 'ViewEvent', client: one.client, position, event }))
   } else {}
 }
 
-/** spec/groups/views.mu:164 */
-function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received): void {
+/** spec/groups/views.mu:187 */
+function onReceived(x: ViewsWork, { view, body: body2, from: from2, group }: Received): void {
   const { self, state } = x
-  if (x.asked(16, from2 === self)) {
-    state.owed = x.wrote(17, drop(state.owed, 1))
+  if (x.asked(17, from2 === self && has(state.owing, group))) {
+    if (x.asked(18, size(valueAt(state.owing, group, '189:15')) > 1)) {
+      state.owing = x.wrote(19, put(state.owing, group, drop(valueAt(state.owing, group, '190:30'), 1)))
+    } else {
+      state.owing = x.wrote(20, dropKeys(state.owing, setOf<string>([group])))
+    }
   }
-  if (!x.asked(18, state.ours !== null)) return x.refuse(18) // nobody is in the group here
-  const one = state.ours
+  if (!x.asked(21, get(state.attendees, group) !== null)) return x.refuse(21) // no process is in the group here
+  const one = get(state.attendees, group)
   if (one !== null) {
     x.emit(ViewDeliver$({ kind: 'ViewDeliver', client: one.client, view, body: body2, node: from2 }))
   } else {}
 }
 
-/** spec/groups/views.mu:169 */
-function onDropped(x: ViewsWork, { bodies }: Dropped): void {
+/** spec/groups/views.mu:198 */
+function onDropped(x: ViewsWork, { bodies, group }: Dropped): void {
   const { state } = x
-  state.owed = x.wrote(19, List.of<number>())
-  if (!x.asked(20, state.ours !== null)) return x.refuse(20) // nobody is in the group here
-  const one = state.ours
+  state.owing = x.wrote(22, dropKeys(state.owing, setOf<string>([group])))
+  if (!x.asked(23, get(state.attendees, group) !== null)) return x.refuse(23) // no process is in the group here
+  const one = get(state.attendees, group)
   if (one !== null) {
     x.emit(ViewDropped$({ kind: 'ViewDropped', client: one.client, count: size(bodies) }))
   } else {}
 }
 
-/** spec/groups/views.mu:174 */
-function onGone(x: ViewsWork): void {
+/** spec/groups/views.mu:203 */
+function onGone(x: ViewsWork, { group }: Gone): void {
   const { state } = x
-  if (!x.asked(21, state.ours !== null)) return x.refuse(21) // no leave is pending
-  const one = state.ours
+  if (!x.asked(24, get(state.attendees, group) !== null)) return x.refuse(24) // no leave is pending
+  const one = get(state.attendees, group)
   if (one !== null) {
-    if (!x.asked(22, one.presence === 'Going')) return x.refuse(22) // no leave is pending
-    state.ours = x.wrote(23, null)
-    x.emit(ViewLeft$({ kind: 'ViewLeft', client: one.client }))
+    if (!x.asked(25, one.presence === 'Going')) return x.refuse(25) // no leave is pending
+    dismiss(x, group)
   } else {}
 }
 
-/** spec/groups/views.mu:182 */
-function onCast(x: ViewsWork, { message }: Cast): void {
+/** spec/groups/views.mu:210 */
+function onCast(x: ViewsWork, { message, group }: Cast): void {
   const { config, state } = x
-  if (!x.asked(24, config.group !== null)) return x.refuse(24) // this node has no group with views
-  const group = config.group
-  if (group !== null) {
-    if (x.asked(25, state.synchronised)) {
-      x.emit(Multicast$({ kind: 'Multicast', payload: FilterMcast$({ kind: 'FilterMcast', group, message }) }))
+  // this node has no first group
+  if (!x.asked(26, (group === '' ? config.group : group) !== null)) return x.refuse(26)
+  const name2 = group === '' ? config.group : group
+  if (name2 !== null) {
+    const payload = isConfigured(x, name2)
+      ? FilterMcast$({ kind: 'FilterMcast', group: name2, message })
+      : OpenedMcast$({ kind: 'OpenedMcast', group: name2, participants: config.listed, message })
+    if (x.asked(27, state.synchronised)) {
+      x.emit(Multicast$({ kind: 'Multicast', payload }))
     } else {
-      state.held = x.wrote(26, append(state.held, message))
+      state.held = x.wrote(28, append(state.held, payload))
     }
   } else {}
 }
 
-/** spec/groups/views.mu:190 */
+/**
+ * Nodes that disagree on the participants, or on whether the group is configured, do not hear each other. Their exchange never ends.
+ * (spec/groups/views.mu:216)
+ */
 function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   const { config } = x
-  if (!x.asked(27, payload.kind === 'FilterMcast')) return x.refuse(27) // of another service
-  if (payload.kind === 'FilterMcast') {
-    const { group, message } = payload
-    if (!x.asked(28, config.group === group)) return x.refuse(28) // of another service
-    x.emit(Heard$({ kind: 'Heard', message, from: peer }))
-  } else {}
+  matched: {
+    if (payload.kind === 'FilterMcast') {
+      const { group: name2, message } = payload
+      if (x.asked(29, isConfigured(x, name2))) {
+        x.emit(Heard$({ kind: 'Heard', message, from: peer, group: keyOf(x, name2) }))
+        break matched
+      }
+    }
+    if (payload.kind === 'OpenedMcast') {
+      const { group: name3, participants: listed, message: message2 } = payload
+      if (x.asked(30, config.opens && same(listed, config.listed) && name3 !== '' && !isConfigured(x, name3))) {
+        x.emit(Heard$({ kind: 'Heard', message: message2, from: peer, group: name3 }))
+        break matched
+      }
+    }
+    {
+      x.ignore('of another service')
+      break matched
+    }
+  }
 }
 
 /**
  * This machine forwards configuration changes, so that the filter receives them in order with the messages.
- * (spec/groups/views.mu:195)
+ * (spec/groups/views.mu:227)
  */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
-  const { config } = x
-  if (!x.asked(29, config.group !== null)) return x.refuse(29) // this node has no group with views
+  if (!x.asked(31, serves(x))) return x.refuse(31) // this node has no group with views
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
 }
 
-/** spec/groups/views.mu:199 */
+/** spec/groups/views.mu:231 */
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
-  const { config, state } = x
-  if (!x.asked(30, config.group !== null)) return x.refuse(30) // this node has no group with views
-  state.ring = x.wrote(31, installed)
-  state.synchronised = x.wrote(32, false)
+  const { state } = x
+  if (!x.asked(32, serves(x))) return x.refuse(32) // this node has no group with views
+  state.ring = x.wrote(33, installed)
+  state.synchronised = x.wrote(34, false)
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
 }
 
-/** spec/groups/views.mu:205 */
+/** spec/groups/views.mu:237 */
 function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
-  const { config, state } = x
+  const { state } = x
   // views are disabled, or the ring is an earlier one
-  if (!x.asked(33, config.group !== null && same(state.ring, done2))) return x.refuse(33)
-  state.synchronised = x.wrote(34, true)
-  for (const message of state.held.items) {
-    const group = config.group
-    if (group !== null) {
-      x.emit(Multicast$({ kind: 'Multicast', payload: FilterMcast$({ kind: 'FilterMcast', group, message }) }))
-    } else {}
+  if (!x.asked(35, serves(x) && same(state.ring, done2))) return x.refuse(35)
+  state.synchronised = x.wrote(36, true)
+  for (const payload of state.held.items) {
+    x.emit(Multicast$({ kind: 'Multicast', payload }))
   }
-  state.held = x.wrote(35, List.of<GroupMessage>())
+  state.held = x.wrote(37, List.of<Payload>())
 }
 
-/** spec/groups/views.mu:214 */
+/** spec/groups/views.mu:244 */
 function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
-  const { config, state } = x
-  if (!x.asked(36, config.group !== null)) return x.refuse(36) // this node has no group with views
-  if (!x.asked(37, state.ring !== null)) return x.refuse(37) // there is no ring yet
+  const { state } = x
+  if (!x.asked(38, serves(x))) return x.refuse(38) // this node has no group with views
+  if (!x.asked(39, state.ring !== null)) return x.refuse(39) // there is no ring yet
   const now = state.ring
   if (now !== null) {
     x.emit(Quorum$({ kind: 'Quorum', ring: now, quorate }))
@@ -566,29 +625,85 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
 
 /**
  * An evicted process leaves without a message, because the other nodes have already excluded it.
- * (spec/groups/views.mu:123)
+ * (spec/groups/views.mu:146)
  */
-function beginLeave(x: ViewsWork, one: Process): void {
+function beginLeave(x: ViewsWork, group: string): void {
   const { state } = x
-  if (x.asked(0, one.presence === 'Outcast')) {
-    state.ours = x.wrote(1, null)
-    x.emit(ViewLeft$({ kind: 'ViewLeft', client: one.client }))
+  if (x.asked(0, valueAt(state.attendees, group, '147:8').presence === 'Outcast')) {
+    dismiss(x, group)
   } else {
-    state.ours = x.wrote(2, alter(one, { presence: 'Going' }))
-    x.emit(LeaveGroup$({ kind: 'LeaveGroup' }))
+    state.attendees = x.wrote(
+      1,
+      put(state.attendees, group, alter(valueAt(state.attendees, group, '150:7'), { presence: 'Going' })),
+    )
+    x.emit(LeaveGroup$({ kind: 'LeaveGroup', group }))
   }
 }
 
-/** spec/groups/views.mu:88 */
-function admission(x: ViewsReading, client: number, group: string, known: ViewId | null): ViewResult {
+/** spec/groups/views.mu:154 */
+function dismiss(x: ViewsWork, group: string): void {
+  const { state } = x
+  x.emit(ViewLeft$({ kind: 'ViewLeft', client: valueAt(state.attendees, group, '155:27').client }))
+  state.attendees = x.wrote(2, dropKeys(state.attendees, setOf<string>([group])))
+}
+
+/** spec/groups/views.mu:79 */
+function keyOf({ config }: ViewsGiven, group: string): string {
+  return config.group === group ? '' : group
+}
+
+/** spec/groups/views.mu:80 */
+function isConfigured({ config }: ViewsGiven, group: string): boolean {
+  return config.group === group || has(config.further, group)
+}
+
+/** spec/groups/views.mu:81 */
+function serves({ config }: ViewsGiven): boolean {
+  return config.group !== null || config.opens
+}
+
+/** spec/groups/views.mu:82 */
+function groupOf({ state }: ViewsReading, client: number): string | null {
+  return first(
+    new List<string>(pairs(state.attendees).filter(([key, one]) => one.client === client).map(([key, one]) => key)),
+  )
+}
+
+/** The first group, as properties read it. (spec/groups/views.mu:85) */
+function ours({ state }: ViewsReading): Process | null {
+  return get(state.attendees, '')
+}
+
+/** spec/groups/views.mu:86 */
+function evicted({ state }: ViewsReading): boolean {
+  return has(state.evictedFrom, '')
+}
+
+/** spec/groups/views.mu:87 */
+function owed({ state }: ViewsReading): List<number> {
+  return get(state.owing, '') ?? List.of<number>()
+}
+
+/** spec/groups/views.mu:106 */
+function admission(x: ViewsReading, client: number, name2: string, known: ViewId | null, opens: boolean): ViewResult {
   const { config, state } = x
-  if (config.group === null) {
-    return 'NotSupported'
+  if (!isConfigured(x, name2) && !(opens && config.opens && name2 !== '')) {
+    return config.group === null ? 'NotSupported' : 'NotExist'
   }
-  if (config.group !== group) {
-    return 'NotExist'
+  const group = keyOf(x, name2)
+  const other = groupOf(x, client)
+  matched: {
+    if (other !== null) {
+      if (other !== group) {
+        return valueAt(state.attendees, other, '112:17').presence === 'Going' ? 'TryAgain' : 'Exist'
+        break matched
+      }
+    }
+    {
+      break matched
+    }
   }
-  const one = state.ours
+  const one = get(state.attendees, group)
   if (one !== null) {
     if (one.presence === 'Going') {
       return 'TryAgain'
@@ -599,28 +714,32 @@ function admission(x: ViewsReading, client: number, group: string, known: ViewId
       return 'Exist'
     }
   }
+  if (one === null) {
+    if (size(state.attendees) >= mostViewGroups) {
+      return 'TooBig'
+    }
+  }
   {
     if (known === null) return 'Ok'
-    return checkRejoin(x, known)
+    return checkRejoin(x, group, known)
   }
 }
 
 /**
  * Checks a join with state. After an eviction only a clean process may join, and the view's lineage cannot have started on a
- * later ring than the current one. (spec/groups/views.mu:103)
+ * later ring than the current one. (spec/groups/views.mu:127)
  */
-function checkRejoin({ state }: ViewsReading, view: ViewId): ViewResult {
+function checkRejoin({ state }: ViewsReading, group: string, view: ViewId): ViewResult {
   const now = state.ring
   if (now === null) return 'TryAgain'
-  return state.evicted ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
+  return has(state.evictedFrom, group) ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
 }
 
-/** spec/groups/views.mu:146 */
-function capacity({ config, state }: ViewsReading, bytes: number): ViewResult {
+/** spec/groups/views.mu:172 */
+function capacity({ config }: ViewsGiven, sizes: List<number>, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
-    : size(state.owed) !== 0 &&
-        int(int(sum(state.owed, '148:28') + bytes, '148:28') + overhead, '148:28') > config.underWay
+    : size(sizes) !== 0 && int(int(sum(sizes, '174:29') + bytes, '174:29') + overhead, '174:29') > config.underWay
         ? 'TryAgain'
         : 'Ok'
 }
@@ -628,71 +747,83 @@ function capacity({ config, state }: ViewsReading, bytes: number): ViewResult {
 const settings: Settings<ViewsConfig> = {
   fields: [
     { name: 'group', shape: { kind: 'option', of: { kind: 'text' } }, optional: true },
+    { name: 'further', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
+    { name: 'opens', shape: { kind: 'bool' }, optional: true },
+    { name: 'listed', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
     { name: 'underWay', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     group: () => null,
+    further: () => emptySet<string>(),
+    opens: () => false,
+    listed: () => emptySet<NodeId>(),
     underWay: () => 1048576,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 124, column: 8, text: 'one.presence == Outcast' },
-  /* 1 */ { kind: 'assign', file, line: 125, column: 7, text: 'ours := None', field: 'ours' },
-  /* 2 */ { kind: 'assign', file, line: 128, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
-  /* 3 */ { kind: 'when', file, line: 77, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 4 */ { kind: 'assign', file, line: 78, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
-  /* 5 */ { kind: 'assign', file, line: 81, column: 9, text: 'evicted := false', field: 'evicted' },
-  /* 6 */ { kind: 'where', file, line: 110, column: 23, text: 'one.client == client and one.presence != Going' },
-  /* 7 */ { kind: 'when', file, line: 118, column: 10, text: 'ours is Some(one) and one.client == client and one.presence != Going', reason: 'its process is not in the group' },
-  /* 8 */ { kind: 'when', file, line: 118, column: 32, text: 'one.client == client and one.presence != Going', reason: 'its process is not in the group' },
-  /* 9 */ { kind: 'where', file, line: 135, column: 23, text: 'one.client == client and one.presence == Present' },
-  /* 10 */ { kind: 'when', file, line: 138, column: 14, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
-  /* 11 */ { kind: 'assign', file, line: 139, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
-  /* 12 */ { kind: 'when', file, line: 154, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 13 */ { kind: 'assign', file, line: 157, column: 9, text: 'evicted := true', field: 'evicted' },
-  /* 14 */ { kind: 'if', file, line: 158, column: 12, text: 'one.presence == Present' },
-  /* 15 */ { kind: 'assign', file, line: 158, column: 38, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
-  /* 16 */ { kind: 'if', file, line: 165, column: 8, text: 'from == self' },
-  /* 17 */ { kind: 'assign', file, line: 165, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
-  /* 18 */ { kind: 'when', file, line: 166, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 19 */ { kind: 'assign', file, line: 170, column: 5, text: 'owed := []', field: 'owed' },
-  /* 20 */ { kind: 'when', file, line: 171, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
-  /* 21 */ { kind: 'when', file, line: 175, column: 10, text: 'ours is Some(one) and one.presence == Going', reason: 'no leave is pending' },
-  /* 22 */ { kind: 'when', file, line: 175, column: 32, text: 'one.presence == Going', reason: 'no leave is pending' },
-  /* 23 */ { kind: 'assign', file, line: 176, column: 5, text: 'ours := None', field: 'ours' },
-  /* 24 */ { kind: 'when', file, line: 183, column: 10, text: 'config.group is Some(group)', reason: 'this node has no group with views' },
-  /* 25 */ { kind: 'if', file, line: 184, column: 8, text: 'synchronised' },
-  /* 26 */ { kind: 'assign', file, line: 187, column: 7, text: 'held := append(held, message)', field: 'held' },
-  /* 27 */ { kind: 'when', file, line: 191, column: 10, text: 'payload is FilterMcast(group, message) and config.group == Some(group)', reason: 'of another service' },
-  /* 28 */ { kind: 'when', file, line: 191, column: 53, text: 'config.group == Some(group)', reason: 'of another service' },
-  /* 29 */ { kind: 'when', file, line: 196, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
-  /* 30 */ { kind: 'when', file, line: 200, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
-  /* 31 */ { kind: 'assign', file, line: 201, column: 5, text: 'ring := Some(installed)', field: 'ring' },
-  /* 32 */ { kind: 'assign', file, line: 202, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 33 */ { kind: 'when', file, line: 206, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
-  /* 34 */ { kind: 'assign', file, line: 207, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 35 */ { kind: 'assign', file, line: 211, column: 5, text: 'held := []', field: 'held' },
-  /* 36 */ { kind: 'when', file, line: 215, column: 10, text: 'config.group is Some(_)', reason: 'this node has no group with views' },
-  /* 37 */ { kind: 'when', file, line: 216, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
+  /* 0 */ { kind: 'if', file, line: 147, column: 8, text: 'attendees[group].presence == Outcast' },
+  /* 1 */ { kind: 'assign', file, line: 150, column: 7, text: 'attendees[group].presence := Going', field: 'attendees' },
+  /* 2 */ { kind: 'assign', file, line: 156, column: 5, text: 'attendees := attendees - { group }', field: 'attendees' },
+  /* 3 */ { kind: 'when', file, line: 94, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 4 */ { kind: 'assign', file, line: 96, column: 5, text: 'attendees[group] := Process(client: client, presence: Present)', field: 'attendees' },
+  /* 5 */ { kind: 'assign', file, line: 99, column: 9, text: 'evictedFrom := evictedFrom - { group }', field: 'evictedFrom' },
+  /* 6 */ { kind: 'where', file, line: 133, column: 43, text: 'attendees[group].presence != Going' },
+  /* 7 */ { kind: 'when', file, line: 141, column: 10, text: 'groupOf(client) is Some(group) and attendees[group].presence != Going', reason: 'its process is in no group' },
+  /* 8 */ { kind: 'when', file, line: 141, column: 45, text: 'attendees[group].presence != Going', reason: 'its process is in no group' },
+  /* 9 */ { kind: 'where', file, line: 160, column: 43, text: 'attendees[group].presence == Present' },
+  /* 10 */ { kind: 'when', file, line: 164, column: 12, text: 'result == Ok', reason: 'the message is too large, or the send queue is full' },
+  /* 11 */ { kind: 'assign', file, line: 165, column: 7, text: 'owing[group] := append(sizes, bytes + overhead)', field: 'owing' },
+  /* 12 */ { kind: 'when', file, line: 180, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 13 */ { kind: 'if', file, line: 181, column: 8, text: 'event is Evicts(_, _)' },
+  /* 14 */ { kind: 'assign', file, line: 182, column: 7, text: 'evictedFrom := evictedFrom + { group }', field: 'evictedFrom' },
+  /* 15 */ { kind: 'if', file, line: 183, column: 10, text: 'one.presence == Present' },
+  /* 16 */ { kind: 'assign', file, line: 183, column: 36, text: 'attendees[group].presence := Outcast', field: 'attendees' },
+  /* 17 */ { kind: 'if', file, line: 188, column: 8, text: 'from == self and group in owing' },
+  /* 18 */ { kind: 'if', file, line: 189, column: 10, text: 'size(owing[group]) > 1' },
+  /* 19 */ { kind: 'assign', file, line: 190, column: 9, text: 'owing[group] := drop(owing[group], 1)', field: 'owing' },
+  /* 20 */ { kind: 'assign', file, line: 192, column: 9, text: 'owing := owing - { group }', field: 'owing' },
+  /* 21 */ { kind: 'when', file, line: 195, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 22 */ { kind: 'assign', file, line: 199, column: 5, text: 'owing := owing - { group }', field: 'owing' },
+  /* 23 */ { kind: 'when', file, line: 200, column: 10, text: 'get(attendees, group) is Some(one)', reason: 'no process is in the group here' },
+  /* 24 */ { kind: 'when', file, line: 204, column: 10, text: 'get(attendees, group) is Some(one) and one.presence == Going', reason: 'no leave is pending' },
+  /* 25 */ { kind: 'when', file, line: 204, column: 49, text: 'one.presence == Going', reason: 'no leave is pending' },
+  /* 26 */ { kind: 'when', file, line: 211, column: 10, text: '(if group == "" then config.group else Some(group)) is Some(name)', reason: 'this node has no first group' },
+  /* 27 */ { kind: 'if', file, line: 213, column: 8, text: 'synchronised' },
+  /* 28 */ { kind: 'assign', file, line: 213, column: 56, text: 'held := append(held, payload)', field: 'held' },
+  /* 29 */ { kind: 'where', file, line: 218, column: 40, text: 'isConfigured(name)' },
+  /* 30 */ { kind: 'where', file, line: 219, column: 48, text: 'config.opens and listed == config.listed and name != "" and not isConfigured(name)' },
+  /* 31 */ { kind: 'when', file, line: 228, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 32 */ { kind: 'when', file, line: 232, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 33 */ { kind: 'assign', file, line: 233, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 34 */ { kind: 'assign', file, line: 234, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 35 */ { kind: 'when', file, line: 238, column: 10, text: 'serves() and ring == Some(done)', reason: 'views are disabled, or the ring is an earlier one' },
+  /* 36 */ { kind: 'assign', file, line: 239, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 37 */ { kind: 'assign', file, line: 241, column: 5, text: 'held := []', field: 'held' },
+  /* 38 */ { kind: 'when', file, line: 245, column: 10, text: 'serves()', reason: 'this node has no group with views' },
+  /* 39 */ { kind: 'when', file, line: 246, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
 ]
 
 const rules: Rules<ViewsConfig, ViewsState> = {
   state: [
-    { name: 'ours', shape: { kind: 'option', of: ProcessShape }, durable: false },
-    { name: 'evicted', shape: { kind: 'bool' }, durable: false },
-    { name: 'owed', shape: { kind: 'list', of: { kind: 'int' } }, durable: false },
+    { name: 'attendees', shape: { kind: 'map', key: { kind: 'text' }, of: ProcessShape }, durable: false },
+    { name: 'evictedFrom', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    {
+      name: 'owing',
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'list', of: { kind: 'int' } } },
+      durable: false,
+    },
     { name: 'ring', shape: { kind: 'option', of: RingShape }, durable: false },
     { name: 'synchronised', shape: { kind: 'bool' }, durable: false },
-    { name: 'held', shape: { kind: 'list', of: GroupMessageShape }, durable: false },
+    { name: 'held', shape: { kind: 'list', of: PayloadShape }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ViewsState, Open<ViewsState>>(before, write),
 }
 
-/** spec/groups/views.mu:52 */
+/** spec/groups/views.mu:53 */
 export const Views: Machine<ViewsConfig, ViewsState, {
   hears: ViewJoin
     | ViewLeave
@@ -708,8 +839,8 @@ export const Views: Machine<ViewsConfig, ViewsState, {
     | Regular
     | SyncDone
     | QuorumChanged,
-  emits: ViewLeft
-    | LeaveGroup
+  emits: LeaveGroup
+    | ViewLeft
     | ViewAnswer
     | Restarted
     | Returns
@@ -727,7 +858,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'groups/views',
-  hash: '4246fe8d893a0f9be2c8bde6433f0079e311359c26cd3052e310113155ff2dd9',
+  hash: '7b2477a610bb8fa73720d9b5b10863d5ae977ed3b0ef913665a33a4ff461ab91',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -751,8 +882,8 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   ],
   sends: [],
   emits: [
-    ViewLeftShape,
     LeaveGroupShape,
+    ViewLeftShape,
     ViewAnswerShape,
     RestartedShape,
     ReturnsShape,

@@ -2928,7 +2928,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: 'd83dd04d984f38d4329f6f47d4adc659f1c300eb01775c0060a4735ca9ce0706',
+  hash: 'de2ebe15a19b90f259c9b2592deb1f8023d9c5c6f5e60e934cc90815808897c3',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -1103,7 +1103,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite/satellite',
-  hash: 'a477aa9d708ad5333129455d58ee2c1d45a42028a5de5fbe07c477260ac60802',
+  hash: '51fa0066e543e29dd80ba134481d1116dc115e62156d89995b435a3b7bf8d7a5',
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,

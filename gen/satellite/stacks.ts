@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: '4ed3f50335469e21f901ea5f1b14c38c980a72af3fd98308a9ec16c52c45cfac',
+  hash: '5e087454d83fc84dccebe624984f8a87d9eced77d58394001920078580366361',
   config: settings.fields,
   phases: [],
   state: rules.state,

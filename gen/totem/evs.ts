@@ -1935,7 +1935,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '733d8689a4cbb59f295b2999ba2579566aaef0e0229f476e891c3deb3283d9f7',
+  hash: '6fb23a2ed9fb687d85f2bc72ef159b4184912b0ad0ca79f262e290c6b0ca2b7e',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

@@ -364,7 +364,7 @@ export const Sync: Machine<SyncConfig, SyncState, {
   kind: 'machine',
   name: 'Sync',
   module: 'totem/sync',
-  hash: 'f7ef9a6ece231c8ada7fa9fde0113acb7119604ef983179ef876fafdea507e1b',
+  hash: '0bdb9aacd0d09e31d41333a0b64fbd8e65aefd4e1ebb0230411b6ca27a758660',
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,

@@ -749,7 +749,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totem/totempg',
-  hash: 'dec22ad1ca4bfc376a0cb213373ebefc459704b8a1cfac8e59bc2b18df255669',
+  hash: 'cf88ce501a969c5a052e7eca871a6ecb2061a350f7e733eb09ba5dcb45b9a8c9',
   config: settings.fields,
   phases: [],
   state: rules.state,

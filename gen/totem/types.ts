@@ -105,7 +105,8 @@ export type Report = Rec & {
 /**
  * The messages that view filters exchange in the ring's order. The body of an application's message is bytes, one character below
  * U+0100 for each. `Ready` confirms that the next view is stored, `Named` chooses the part that continues, and `Enters` adds a process.
- * (spec/totem/types.mu:60)
+ * `Down` names absent nodes that were fenced or have shut down. It is `witnessed` if the sender's daemon has run since the last view.
+ * (spec/totem/types.mu:61)
  */
 export type GroupMessage =
   | Rec & { readonly kind: 'State'; readonly report: Report }
@@ -114,6 +115,7 @@ export type GroupMessage =
   | Rec & { readonly kind: 'Enters' }
   | Rec & { readonly kind: 'Leaves'; readonly incarnation: number }
   | Rec & { readonly kind: 'App'; readonly view: ViewId; readonly body: string }
+  | Rec & { readonly kind: 'Down'; readonly at: Stamp; readonly nodes: SortedSet<NodeId>; readonly witnessed: boolean }
 
 /**
  * The message of a service to all members:
@@ -123,13 +125,14 @@ export type GroupMessage =
  * - Service synchronisation after a new ring: `ServiceBuild` and `Barrier`.
  * - Process groups: `ProcJoin`, `ProcLeave`, `GroupMcast` and its fragments, whose `size` counts bytes. During synchronisation,
  * `Downlist` names the nodes that the sender lost, and `JoinList` its processes.
- * - View filters: `FilterMcast`.
+ * - View filters: `FilterMcast`, and `OpenedMcast` for a group that an application has opened. It has the sender's list of
+ * participants, which is empty if all nodes take part.
  * - cfg: `ReloadConfig`, `ActivateCrypto` (switch to the reloaded key), `KillNode` (that node must exit) and `ShutdownNode` (the
  * sender shuts down).
  * - Models: `Note`, a numbered test message.
  *
  * A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The protocol of satellites
- * (nodes outside the ring) numbers these cases, so new ones go last. (spec/totem/types.mu:82)
+ * (nodes outside the ring) numbers these cases, so new ones go last. (spec/totem/types.mu:85)
  */
 export type Payload =
   | Rec & {
@@ -178,8 +181,14 @@ export type Payload =
   }
   | Rec & { readonly kind: 'KillNode'; readonly node: NodeId; readonly reason: string }
   | Rec & { readonly kind: 'ShutdownNode' }
+  | Rec & {
+    readonly kind: 'OpenedMcast'
+    readonly group: string
+    readonly participants: SortedSet<NodeId>
+    readonly message: GroupMessage
+  }
 
-/** Bytes, one character below U+0100 for each. (spec/totem/types.mu:104) */
+/** Bytes, one character below U+0100 for each. (spec/totem/types.mu:108) */
 export type Bytes = string
 
 /**
@@ -187,7 +196,7 @@ export type Bytes = string
  *
  * A packet's first and last pieces may be fragments. `goesOn` (corosync's `fragmented`) is non-zero if the last piece continues in
  * the sender's next packet, whose `continues` (corosync's `continuation`) then has the same value.
- * (spec/totem/types.mu:110)
+ * (spec/totem/types.mu:114)
  */
 export type Body =
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
@@ -196,7 +205,7 @@ export type Body =
 
 /**
  * A message with its ring and sequence number. `ordinal` counts the sender's messages, and only helps in reading captures.
- * (spec/totem/types.mu:116)
+ * (spec/totem/types.mu:120)
  */
 export type Mcasted = Rec & {
   readonly ring: Ring
@@ -210,13 +219,13 @@ export type Mcasted = Rec & {
 /**
  * Down: multicast this body to all members, including this node. `urgent` marks a message of service synchronisation, and all other
  * messages wait for `SyncDone`. The caller sets it, because the ring layer may already be on a later ring.
- * (spec/totem/types.mu:122)
+ * (spec/totem/types.mu:126)
  */
 export type Send = Rec & { readonly kind: 'Send'; readonly body: Body; readonly urgent: boolean }
 
 /**
  * Down: if `before` is still the last queued body, replace it with `both`. Otherwise queue `alone`.
- * (spec/totem/types.mu:124)
+ * (spec/totem/types.mu:128)
  */
 export type SendTogether = Rec & {
   readonly kind: 'SendTogether'
@@ -226,45 +235,45 @@ export type SendTogether = Rec & {
   readonly urgent: boolean
 }
 
-/** Up: a member's message, in the ring's order. (spec/totem/types.mu:126) */
+/** Up: a member's message, in the ring's order. (spec/totem/types.mu:130) */
 export type Delivered = Rec & { readonly kind: 'Delivered'; readonly of: Mcasted }
 
-/** Up: the transitional configuration, and the regular one. (spec/totem/types.mu:128) */
+/** Up: the transitional configuration, and the regular one. (spec/totem/types.mu:132) */
 export type Moved = Rec & { readonly kind: 'Moved'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/types.mu:129 */
+/** spec/totem/types.mu:133 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 /**
  * Down: every member has synchronised its services. The signal names the ring, because a later one may be installed by now.
- * (spec/totem/types.mu:131)
+ * (spec/totem/types.mu:135)
  */
 export type SyncDone = Rec & { readonly kind: 'SyncDone'; readonly ring: Ring }
 
-/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/totem/types.mu:133) */
+/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/totem/types.mu:137) */
 export type Leave = Rec & { readonly kind: 'Leave' }
 
 /**
  * Down: form a new ring with the same members, so that the services synchronise again.
- * (spec/totem/types.mu:135)
+ * (spec/totem/types.mu:139)
  */
 export type RenewRing = Rec & { readonly kind: 'RenewRing' }
 
-/** Down: multicast this payload to all members, including this node, in total order. (spec/totem/types.mu:140) */
+/** Down: multicast this payload to all members, including this node, in total order. (spec/totem/types.mu:144) */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
 
-/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:142) */
+/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:146) */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Payload; readonly from: NodeId }
 
 /**
  * Up: brackets the deliveries from packets that continue a message begun on an earlier ring. Members that lack the beginning of that
- * message discard those packets. (spec/totem/types.mu:145)
+ * message discard those packets. (spec/totem/types.mu:149)
  */
 export type Straggling = Rec & { readonly kind: 'Straggling'; readonly now: boolean }
 
 /**
  * Up: the transitional configuration, which holds the members that come from this node's old ring. It precedes each `Regular`.
- * (spec/totem/types.mu:147)
+ * (spec/totem/types.mu:151)
  */
 export type Transitional = Rec & {
   readonly kind: 'Transitional'
@@ -272,7 +281,7 @@ export type Transitional = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** Up: a ring is installed; these are its members. (spec/totem/types.mu:149) */
+/** Up: a ring is installed; these are its members. (spec/totem/types.mu:153) */
 export type Regular = Rec & { readonly kind: 'Regular'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 export const RingShape: RecordShape = {
@@ -411,6 +420,14 @@ export const GroupMessageShape: EnumShape = {
     { name: 'Enters', fields: [] },
     { name: 'Leaves', fields: [{ name: 'incarnation', shape: { kind: 'int' } }] },
     { name: 'App', fields: [{ name: 'view', shape: ViewIdShape }, { name: 'body', shape: { kind: 'text' } }] },
+    {
+      name: 'Down',
+      fields: [
+        { name: 'at', shape: StampShape },
+        { name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'witnessed', shape: { kind: 'bool' } },
+      ],
+    },
   ],
 }
 
@@ -506,6 +523,14 @@ export const PayloadShape: EnumShape = {
       fields: [{ name: 'node', shape: { kind: 'node' } }, { name: 'reason', shape: { kind: 'text' } }],
     },
     { name: 'ShutdownNode', fields: [] },
+    {
+      name: 'OpenedMcast',
+      fields: [
+        { name: 'group', shape: { kind: 'text' } },
+        { name: 'participants', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'message', shape: GroupMessageShape },
+      ],
+    },
   ],
 }
 

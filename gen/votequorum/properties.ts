@@ -176,7 +176,7 @@ export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingStat
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'votequorum/properties',
-  hash: '6ccdeda05f4ca5f4badc7d8272da5f62e29363216334151203868564f915370c',
+  hash: 'eea8dc0149e52d8fa8c7bc252f0b1063bf1d4ca2891fbe4dac681fb9e8330485',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1713,7 +1713,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum/votequorum',
-  hash: '64dab900557d3c135a5a528fddacf38db4420650e15379f28246e5cf03ad5915',
+  hash: '897acb82ae126a2f7c10b2cf88f60340d6763cbcc8c25651da5c7699dfc88150',
   config: settings.fields,
   phases: [],
   state: rules.state,

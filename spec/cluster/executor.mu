@@ -16,6 +16,9 @@ use cluster/recovery: RecoveryHint, settlingStopsDue, recoveryHintsOn
 
 /// Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
 signal HintSupplied as "Noticed"(job: Job, notice: RecoveryHint)
+/// For the same reason, a satellite's parent learns which restarts are promised, and orders the settling stops.
+signal PromisesChanged(stops: set<Job>)
+signal SettlingOrdered(job: Job, notice: RecoveryHint)
 
 fn instanceOfJob(job: Job): Instance = Instance(name: job.name, number: job.number)
 
@@ -135,13 +138,21 @@ machine Executor {
 
   on SettlingRequested(job) {
     when announcesRestart(job) else "the stop announced no local restart"
-    promised := { j for j in promised where not sameResource(j, job) } + { job }
+    promise({ j for j in promised where not sameResource(j, job) } + { job })
+  }
+  routine promise(stops: set<Job>) {
+    if stops != promised { emit PromisesChanged(stops) }
+    promised := stops
+  }
+  on SettlingOrdered(job, notice) {
+    when job in promised else "the resource has been started or settled meanwhile"
+    settle(job, notice)
   }
 
   /// An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
   routine updateAnnouncedRestarts(job: Job, ending: AgentResult) {
     if job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job) {
-      promised := { j for j in promised where not sameResource(j, job) }
+      promise({ j for j in promised where not sameResource(j, job) })
     }
     notices := notices - { job }
   }
@@ -149,7 +160,7 @@ machine Executor {
   /// Runs a settling stop, which informs the agent that the announced restart will not happen.
   routine settle(stop: Job, notice: RecoveryHint) {
     let job = stop with { task: taskSettle }
-    promised := promised - { stop }
+    promise(promised - { stop })
     notices[job] := notice
     run(job)
   }

@@ -40,7 +40,12 @@ machine Leases {
   }
   timer expires(ticket: text) = 600s
 
-  on Regular(ring) { position := SequenceNumber(ring: ring, index: 0) }
+  include cluster/ticket-members
+
+  on Regular(ring) {
+    position := SequenceNumber(ring: ring, index: 0)
+    memberHosts := {}
+  }
 
   on TakeDeliveries(waited) { lag := waited }
 
@@ -58,7 +63,9 @@ machine Leases {
   }
 
   on StateSetAside(established) {
-    if not established { revoked := {} }
+    when not established else "the state belongs to this cluster"
+    revoked := {}
+    managedTickets := hostedTickets
   }
 
   /// `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
@@ -71,11 +78,11 @@ machine Leases {
     }
   }
 
-  on Announced(msg) {
+  on Announced(msg, from) {
     match msg {
       TicketReport(ring, theirs, theirRevocations) where ring == position.ring => merge(theirs, theirRevocations)
       Expired(ring, ticket, place) where ring == position.ring => merge({}, { ticket: place })
-      _ => ignore "the message is for another machine, or from an earlier ring"
+      _ => receiveOfMembers(msg, from)
     }
   }
 
@@ -114,6 +121,10 @@ machine Leases {
       } else {
         revoke(ticket)
       }
+      SetTicketStandby(ticket, on) where ticket in grants and not grants[ticket].leased => emit ApplyRequest(
+        order: SetTicket(ticket, granted: true, standby: on),
+        from: from
+      )
       _ => ignore "the request does not concern a ticket"
     }
   }

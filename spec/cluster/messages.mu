@@ -101,6 +101,8 @@ type ClusterRequest as "Order" =
   | Revise(edit: Edit)
   // Revokes a ticket, or grants it for as long as the cluster runs.
   | SetTicket(ticket: text, granted: bool, standby: bool)
+  // Puts a ticket on standby or takes it out, if it is granted without expiry.
+  | SetTicketStandby(ticket: text, on: bool)
   // Grants a ticket for a limited time, or renews such a grant.
   | LeaseTicket(ticket: text, validFor: duration, standby: bool)
   // Clears failures on online nodes, and probes the resources again.
@@ -256,6 +258,14 @@ type ControllerMessage as "CibWord" =
   | CanPlan(ring: Ring, able: bool)
   // Sent before `StateReport`, unless it is empty: the deleted resources that may still be active (`cluster/controller/deletions`).
   | DeletionsKnown(ring: Ring, deletions: set<Deletion>)
+  // Ticket members (`cluster/ticket-members`).
+  // The tickets of the member on the sender's machine, and all that the sender knows to have a member.
+  | TicketMembers(ring: Ring, hosted: set<text>, managed: set<text>)
+  // An operator states that the ticket no longer has a member.
+  | TicketUnmanaged(ticket: text)
+  // An operator's request to the member on the machine of `host`, and its answer.
+  | MemberCall(ring: Ring, id: int, host: Node, request: text)
+  | MemberReply(ring: Ring, id: int, caller: Node, answer: text)
 
 /// Multicasts a message to all members, including this one.
 signal Announce(msg as "word": ControllerMessage)
@@ -362,6 +372,8 @@ signal RemotesSettled(nodes: set<Node>)
 signal SatellitesSupported as "AllKnowSatellites"
 /// A satellite has reported its whole state.
 signal RemoteFound(node: Node, own: NodeHistory)
+/// These satellites get a new grace period.
+signal GraceRenewed(satellites: set<Node>)
 /// A satellite's session has ended, so its state is no longer known.
 signal RemoteLost(node: Node)
 /// The result of an operation on a satellite.

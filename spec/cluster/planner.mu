@@ -24,6 +24,7 @@ use cluster/planner/former-order: inFormerOrder
 use cluster/planner/hidden-roles: withHiddenRoles
 use cluster/planner/promotions: PausedPromotions, promotionRetry, withPromotionsPaused
 use cluster/planner/replanning: Replan
+use cluster/planner/rivals: fencingRivalsFirst
 use cluster/probes-first: probesFirst, withoutAnsweredProbes
 use cluster/rejoining: probingBeforeUnfencing, stoppingSurvivorsFirst, unfencingOnlyWithQuorum, withoutEarlyUnfencing
 use cluster/remote-grace: asLastReported, independentOf
@@ -32,7 +33,7 @@ use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fences
   probedResource, promotingAfterDemotions, promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
-use cluster/versions: deadManProtocol, gateProtocol, protocolVersion, rolesProtocol, unfencingProtocol
+use cluster/versions: deadManProtocol, gateProtocol, protocolVersion, rivalsProtocol, rolesProtocol, unfencingProtocol
 
 /// - `cluster`: the replica, with the transient attributes.
 /// - `earlier`: the unfinished steps of the aborted transition.
@@ -246,6 +247,8 @@ fn possibleSteps(inout steps: map<int, Step>, input: PlanInput, cib: Cib, work: 
   // A satellite in its grace period may have acted since its last report.
   let away = hostsAmong(input.cluster, input.inGracePeriod)
   if away != {} { steps := independentOf(steps, work, away) }
+  // The other half of a pair may be the parent of a satellite that is missing here.
+  if input.protocol >= rivalsProtocol { fencingRivalsFirst(steps, input.cluster) }
   if input.protocol < unfencingProtocol { return }
   // A partition without quorum may have been fenced by the other one.
   steps := unfencingOnlyWithQuorum(steps, work)

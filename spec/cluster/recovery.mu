@@ -38,9 +38,10 @@ fn recoveryHintsOn(transition: Transition, host: int): map<Job, RecoveryHint> {
   if stops == [] { return {} }
   let starts = plannedIn(transition, Start, taskStart)
   let causes = causesOf(work, stops)
+  let held = heldForRestart(work.cib, host)
   var notices: map<Job, RecoveryHint> = {}
   for stop in stops {
-    let planned = intentOf(starts, stop.job, host)
+    let planned = if stop.job.name in held then Local else intentOf(starts, stop.job, host)
     let tries = [
       c.left
       for c in causes
@@ -56,6 +57,22 @@ fn recoveryHintsOn(transition: Transition, host: int): map<Job, RecoveryHint> {
 fn intentOf(starts: list<Planned>, job: Job, host: int): Intent {
   let hosts = { s.host for s in starts where sameResource(s.job, job) }
   return if host in hosts then Local else if hosts == {} then Nowhere else Elsewhere
+}
+
+/// The resources that an operator's restart stops on this host, and those that depend on them. A restart is two changes of the CIB, so no
+/// transition has both its stop and its start. The value of the internal meta-attribute `#restart` is a node's name, or empty for all.
+fn heldForRestart(cib: Cib, host: int): set<text> {
+  let marked = {
+    e
+    for e in indices(cib.resources)
+    where exists pairs in cib.resources[e].meta:
+      "#restart" in pairs.values and pairs.values["#restart"].text in { "", cib.nodes[host].name }
+  }
+  if marked == {} { return {} }
+  let all = toSet(indices(cib.resources))
+  var held = { e for e in all where lineage(cib, e) meets marked }
+  for e in held { held := held + dependentsAmong(cib, e, all - held) }
+  return { cib.resources[e].name for e in held }
 }
 
 // ------------------------------------------------------------------ inheritance
@@ -130,10 +147,12 @@ fn settlingStopsDue(transition: Transition, host: int, promised: set<Job>): map<
   if promised == {} { return {} }
   let starts = plannedIn(transition, Start, taskStart)
   let probes = [p for p in plannedIn(transition, Monitor, taskMonitor) where p.host == host and isProbe(p.job)]
+  let held = heldForRestart(transition.work.cib, host)
   return {
     job: RecoveryHint(planned: intentOf(starts, job, host), left: Some(0))
     for job in promised
     where intentOf(starts, job, host) != Local
+      and job.name not in held
       and mayStop(transition.work, job, host)
       and no p in probes: sameResource(p.job, job)
   }

@@ -9,12 +9,13 @@
 
 use satellite/satellite: Attached, Detached
 use cluster/messages: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, booleanValue
-use cluster/executor: HintSupplied
+use cluster/executor: HintSupplied, PromisesChanged, SettlingOrdered
 use cluster/outcomes: Job, NodeHistory, emptyHistory, withPendingOperation, withAgentResult, withFailuresCleared,
   withoutHistory, mustRecord, withTransientValue, withOutdatedParameters, withUnfencedMark, withoutMonitor
 use cluster/cleanup: afterCleanup
 use cluster/peers: activeIn
-use cluster/remote-messages: RemoteSession, RemoteReport, RequestState, RemoteCommand, SendReport
+use cluster/remote-messages: RemoteSession, RemoteReport, RequestState, RemoteCommand, SendReport, RestartsPromised,
+  SettleStop
 use cluster/revisions: Revision
 
 /// From the runtime: shut down, once the cluster has moved the resources away.
@@ -53,6 +54,8 @@ machine RemoteExecutor {
     own: NodeHistory = emptyHistory
     /// `start-failure-is-fatal`, as of the last `BeginJob`.
     fatal: bool = true
+    /// The `promised` of its `Executor`.
+    promisedStops: set<Job> = {}
     /// The satellite has asked to shut down.
     shuttingDown as "resigning": bool = false
   }
@@ -89,6 +92,7 @@ machine RemoteExecutor {
     let changed = { name for name, at in defined where get(definitions, name) != Some(at) }
     own := withOutdatedParameters(own, changed)
     definitions := defined
+    if promisedStops != {} { send RestartsPromised(session: next, stops: promisedStops) to peer }
     sendReport(WholeState(own))
   }
 
@@ -126,7 +130,18 @@ machine RemoteExecutor {
       }
     }
   }
-  ignore RequestState, RemoteCommand in Dismissed because "the daemon only waits for its agents to end"
+
+  on PromisesChanged(stops) {
+    promisedStops := stops
+    when session is Some(t) and sessionValid else "the next session begins with a full report"
+    send RestartsPromised(session: t, stops) to currentParent ?? self
+  }
+  on SettleStop(session: theirs, job, notice) from peer in Working {
+    when sessionValid and currentParent == Some(peer) and session == Some(theirs)
+      else "the command is not from the current session"
+    emit SettlingOrdered(job, notice)
+  }
+  ignore RequestState, RemoteCommand, SettleStop in Dismissed because "the daemon only waits for its agents to end"
 
   on Finished(job, ending) {
     when job.interval == 0 or mustRecord(own, job, ending) else "the result of the recurring operation is unchanged"

@@ -27,12 +27,13 @@
 use totem/types: Ring, Regular, Transitional
 use satellite/satellite: Linked, Unlinked
 use cluster/messages: FallbackBegun, Announce, Announced, Planned, Synchronized, SatellitesSupported,
-  SatellitesExpected, CommandSatellite, RemoteFound, RemoteLost, RemoteResult, RemoteShutdownRequested, RemotesSeen,
-  RemotesSettled, Proceed, FencingNeeded, satellitesOf
+  SatellitesExpected, CommandSatellite, GraceRenewed, RemoteFound, RemoteLost, RemoteResult, RemoteShutdownRequested,
+  RemotesSeen, RemotesSettled, Proceed, FencingNeeded, satellitesOf
 use cluster/fencer: CallFenceAgent, FenceAgentResult, SwitchedOffLate
 use cluster/outcomes: Job
-use cluster/recovery: RecoveryHint, recoveryHintsOn
-use cluster/remote-messages: RemoteSession, Directive, RemoteReport, RequestState, RemoteCommand, SendReport
+use cluster/recovery: RecoveryHint, recoveryHintsOn, settlingStopsDue
+use cluster/remote-messages: RemoteSession, Directive, RemoteReport, RequestState, RemoteCommand, SendReport,
+  RestartsPromised, SettleStop
 use cluster/replication: CibLoaded, SaveCib
 use cluster/revisions: Revision
 
@@ -117,6 +118,8 @@ machine RemoteNodes {
     announcing: bool = false
     /// The current transition's recovery hints for the stops on each connected satellite.
     notices: map<Node, map<Job, RecoveryHint>> = {}
+    /// For each satellite of this parent, the stops whose agents wait for a restart or a settling stop.
+    promises: map<Node, set<Job>> = {}
     /// Satellites that reconnected while this node was fencing them, and that the device then switched off.
     switchedOff: set<Node> = {}
     /// Satellites whose grace period was recently skipped for that reason. One that boots before its loss is detected reconnects
@@ -208,6 +211,14 @@ machine RemoteNodes {
     gained := (gained + added & linked) & listed
     review()
   }
+
+  on GraceRenewed(satellites) in Tracking {
+    if overdue is Some(before) { overdue := Some(before - satellites) }
+    awaited := awaited + satellites & listed
+    timed := {}
+    review()
+  }
+  ignore GraceRenewed in Dormant because "the CIB has no satellites"
 
   // ---------------------------------------------------------------- connections of this node
 
@@ -437,7 +448,22 @@ machine RemoteNodes {
 
   on Planned(transition, cluster) in Tracking {
     notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }
+    for s, h in cluster.hosts & keys(promises) {
+      if isParentOf(s) and remoteSessions[s].reported {
+        let session = RemoteSession(ring: current, serial: remoteSessions[s].serial)
+        for job, notice in settlingStopsDue(transition, h, promises[s]) {
+          send SettleStop(session, job, notice) to s
+        }
+      }
+    }
   }
+
+  /// This message precedes the result of the stop, and so any transition that could abandon the restart.
+  on RestartsPromised(session, stops) from satellite in Tracking {
+    when isCurrentSession(satellite, session, self) else "the report is from an earlier session"
+    promises := if stops == {} then promises - { satellite } else promises + { satellite: stops }
+  }
+  ignore RestartsPromised in Dormant because "the next session begins with a full report"
 
   on FallbackBegun { notices := {} }
 

@@ -1,6 +1,7 @@
-/// Converts the `resources-ticket` requests of the ticket member on the same machine to cluster requests, and computes their answers.
+/// Converts the requests of the ticket member on the same machine, and those of operators, to cluster requests.
 
-use cluster/messages: ClusterRequest
+use cluster/messages: ClusterRequest, Grant
+use cluster/versions: ticketMembersProtocol
 
 /// `validFor` is the remainder of the lease when the request arrives. A grant without a lease lasts while the cluster runs.
 fn ticketOrder(ticket: text, granted: bool, standby: bool, validFor: duration?): ClusterRequest = match validFor {
@@ -25,3 +26,23 @@ fn isInEffect(now: TicketSituation, done: TicketSituation?): bool = done == Some
 /// Whether the answer reports that the resources have stopped. `vacant` is the controller's entry for the ticket.
 fn answersStopped(order: ClusterRequest, vacant: bool?): bool? =
   if entryAfter(order) == Some(false) then None else Some(vacant ?? false)
+
+/// What an operator can do to a ticket without a member.
+type HandAction = GrantByHand | RevokeByHand | StandbyByHand | ActivateByHand
+/// `OlderRing`: a node of an earlier release may host a member of which the others know nothing.
+type HandDecision = OrderByHand(order: ClusterRequest) | ManagedByMember | OlderRing | NotGrantedHere
+
+/// `isManaged` is from `cluster/ticket-members`. A lease proves a member too, also one of an earlier release.
+fn decideByHand(ticket: text, action: HandAction, grant: Grant?, isManaged: bool, protocol: int): HandDecision {
+  if isManaged { return ManagedByMember }
+  if grant is Some(g) and g.leased { return ManagedByMember }
+  if action == RevokeByHand { return OrderByHand(SetTicket(ticket, false, false)) }
+  if protocol < ticketMembersProtocol { return OlderRing }
+  return match grant {
+    None where action == GrantByHand => OrderByHand(SetTicket(ticket, true, false))
+    None where action == StandbyByHand => NotGrantedHere
+    // A repeated grant leaves a standby as it is.
+    Some(_) where action == GrantByHand => OrderByHand(Barrier)
+    _ => OrderByHand(SetTicketStandby(ticket, action == StandbyByHand))
+  }
+}

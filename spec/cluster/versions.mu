@@ -42,6 +42,10 @@ const fallbackProtocol: int = 10
 const seniorClockProtocol: int = 10
 /// From this version on, deleted resources stop in the order of their former constraints.
 const deletionProtocol: int = 10
+/// From this version on, a partition fences the ring nodes that may be its rivals before it gives up on a satellite.
+const rivalsProtocol: int = 10
+/// From this version on, members know which tickets a ticket member manages, and pass requests to it.
+const ticketMembersProtocol: int = 10
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

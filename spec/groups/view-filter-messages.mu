@@ -1,5 +1,6 @@
 /// The types and signals of `ViewFilter`. The messages that filters exchange are declared in `totem/types`.
 /// `groups/view-filter` describes the *exchange* of reports, and defines *dirty* (having state), *part* and *lineage*.
+/// A signal without a `group` concerns the filter's *first* group, whose key is the empty text.
 
 use totem/types: Ring, Stamp, ViewId, View, GroupMessage
 
@@ -14,6 +15,8 @@ type Reason =
   | Unfenced
   // No process is in the group.
   | Nobody
+  // The group continues in a lineage that does not descend from this process's state.
+  | Superseded
 
 type Outcome = Waits(reason: Reason) | Goes(view: View)
 
@@ -27,8 +30,8 @@ type Cause =
   | WasNotNamed
 
 /// `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
-signal FilterSend as "Cast"(message: GroupMessage)
-signal FilterDeliver as "Heard"(message: GroupMessage, from: Node)
+signal FilterSend as "Cast"(message: GroupMessage, group: text = "")
+signal FilterDeliver as "Heard"(message: GroupMessage, from: Node, group: text = "")
 /// From the ring, in order with deliveries: the transitional configuration, and then the regular one.
 signal FilterTransitional as "CameAlong"(ring: Ring, members: set<Node>)
 signal RingInstalled(ring: Ring, members: set<Node>)
@@ -36,20 +39,22 @@ signal RingInstalled(ring: Ring, members: set<Node>)
 signal Quorum(ring: Ring, quorate: bool)
 
 /// From the process: send this to the group.
-signal ToGroup(body: text)
+signal ToGroup(body: text, group: text = "")
 /// From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
-signal LeaveGroup
-signal RejoinWithState as "Returns"(known: ViewId)
-signal Restarted
+signal LeaveGroup(group: text = "")
+signal RejoinWithState as "Returns"(known: ViewId, group: text = "")
+signal Restarted(group: text = "")
 /// To the service that represents the process: the process has left the group.
-signal Gone
-/// From the administrator or from fencing: the part that contains this node continues.
-signal NameWinner as "Name"(winner: Node)
+signal Gone(group: text = "")
+/// From the administrator: the part that contains this node continues.
+signal NameWinner as "Name"(winner: Node, group: text = "")
+/// From the controller: these absent nodes were fenced or have shut down, since they were last in a ring with this node.
+signal NodesDown(nodes: set<Node>)
 
 /// To the process: a message of the view that is installed.
-signal Received(view: ViewId, body: text, from: Node)
+signal Received(view: ViewId, body: text, from: Node, group: text = "")
 /// To the process: these messages were not sent and will not be.
-signal Dropped(bodies: list<text>)
+signal Dropped(bodies: list<text>, group: text = "")
 
 /// A membership event for the process.
 type Event =
@@ -60,9 +65,12 @@ type Event =
   | Evicts(view: View, cause: Cause)
 type Position = { at: Stamp, position: int }
 /// To the process: a membership event, numbered in one order across all sources: from 1 within each exchange.
-signal Published(position: Position, event: Event)
+signal Published(position: Position, event: Event, group: text = "")
 /// For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
-signal ExchangeDecided as "Judged"(at: Stamp, foreign: set<Node>)
+signal ExchangeDecided as "Judged"(at: Stamp, foreign: set<Node>, group: text = "")
+
+/// The limit on the groups in which a node takes part at one time.
+const mostViewGroups: int = 1_000
 
 /// Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
 fn later(a: ViewId, b: ViewId): bool =

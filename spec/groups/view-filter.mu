@@ -1,26 +1,26 @@
-/// Virtual synchrony over extended virtual synchrony: a filter between the ring and a group of stateful processes.
+/// Virtual synchrony over extended virtual synchrony: a filter between the ring and groups of stateful processes.
 ///
 /// Extended virtual synchrony merges partitions, but replicated state cannot be merged. A process is *dirty* if it has state, and
 /// *clean* otherwise. Its *company* is the set of nodes that were with it in every ring since its view was installed. Dirty processes
 /// with the same view and company form a *part*. At most one part continues, clean processes join it, and all other dirty processes are
 /// evicted and must restart. If no part can be chosen safely, the group blocks and reports why. A *lineage* is a sequence of views that
-/// continue one state, numbered by *generation*.
+/// continue one state, numbered by *generation*. A dirty process of another lineage is *superseded*: it stays out, but keeps its state.
 ///
 /// A dirty process has the standing `Active`. An *incarnation* is one start of a process. A *round* is one exchange of reports on a ring,
 /// and a *stamp* is a ring id with a round number.
 ///
 /// Messages. Filters multicast `GroupMessage`s: `State` (a node's report), `Ready` (the next view is stored), `Named` (an
-/// administrator's choice of part), `Enters`, `Leaves` and `App` (application data). The signals are declared in
+/// administrator's choice of part), `Down` (fenced nodes), `Enters`, `Leaves` and `App` (application data). The signals are declared in
 /// `groups/view-filter-messages`.
 ///
-/// A normal run:
+/// Each group has a `Filter` of its own. A normal run:
 ///
-/// 1. A ring is installed, or a process enters or leaves. The filter enters `Exchanging`.
+/// 1. A ring is installed, or a process enters or leaves. The filter enters `Reporting`.
 /// 2. Once it knows whether the ring is quorate, each node multicasts `State`. The report carries that result, so all members decide at
 ///    the same point of the total order.
-/// 3. With all reports delivered, each node computes `outcome` (in the part `groups/view-filter-decision`). It enters `Blocked`, or
-///    stores the next view in `memory`, multicasts `Ready` and enters `Installing`.
-/// 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Stable`.
+/// 3. With all reports delivered, each node computes the outcome (`groups/view-filter-decision`). It enters `Halted`, or
+///    stores the next view, multicasts `Ready` and enters `Storing`.
+/// 4. When every `Ready` is delivered, each node installs the view or evicts its process, and enters `Running`.
 ///
 /// Invariants. `groups/properties` states VS1 to VS9: in short, all dirty processes of a view come from one previous view,
 /// in which they received the same messages.
@@ -34,30 +34,37 @@
 ///   (mutant LastRingIsEnough).
 /// - All members store a view before any installs it (mutant InstallsAtOnce), and a sole part does not continue if a node remembers a
 ///   later view (mutant NoMemory). Otherwise a stale node that meets only restarted ones could reuse a generation or revive an old state.
+/// - A node takes part in a further group from the first message of that group on a ring. All members deliver that message at the same
+///   point, so they count the same rounds. A group without processes costs nothing on later rings, but its stored view stays.
 /// - A lineage is identified by the stamp of its first view. A node id and incarnation would not do, because a node may start two
 ///   lineages in one incarnation. If an administrator chooses a part although a later view exists, that part starts a new lineage.
 ///
 /// Limits. Incarnation numbers come from a counter on disk, and are not random. Unlike dlm_controld, the filter never chooses a part by
 /// its size, because size alone is not safe. No view is installed without quorum. State transfer is left to the application, and starts
-/// at the view that lists a process in `joined`. A loss of quorum without a new ring or round takes effect with the next one. A filter
-/// serves one group. A paused node is treated as a slow one.
+/// at the view that lists a process in `joined`. A loss of quorum without a new ring or round takes effect with the next one. A
+/// paused node is treated as a slow one.
 
 use totem/saves: AwaitSave, SaveEnded
-use totem/types: Ring, Stamp, ViewId, View, Standing, Memory, Report
+use totem/types: Ring, Stamp, View, Standing, Memory, Report
+use groups/view-filter-decision: Exchange, foreignTo, isEligible, mustDiscard, outcomeOf, supersededBy, whyNot
 use groups/view-filter-messages: Reason, Cause, FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum,
-  ToGroup, LeaveGroup, RejoinWithState, Restarted, Gone, NameWinner, Received, Dropped, Event, Position, Published,
-  ExchangeDecided, later, EarlyQuorum
+  NodesDown, NameWinner, Event, Position, Published, ExchangeDecided, EarlyQuorum, mostViewGroups
+use groups/view-filter-state: Filter, FilterStage, UnsavedView, newFilter
 
 machine ViewFilter {
   config {
-    /// Whether this node has a group with views.
+    /// Whether this node has a first group, in which it takes part from its start.
     enabled: bool = false
+    /// The name of the first group. A stored view stays with its name when this changes.
+    firstName: text = ""
+    /// Whether this node takes part in further groups. Daemons set this.
+    opens: bool = false
     /// The nodes that take part in the exchange, with or without a process. The default is every node of the ring.
     participants: set<Node>? = None
-    /// Whether a process is in the group from the start of the node. Otherwise it joins explicitly.
+    /// Whether a process is in the first group from the start of the node. Otherwise it joins explicitly.
     present: bool = true
-    /// Whether at most one partition can be quorate. If not, as with two_node, the group blocks while a member of the latest view is
-    /// absent, until `NameWinner` confirms that it was fenced.
+    /// Whether at most one partition can be quorate. If not, as with two_node, a group blocks while a member of its latest view is
+    /// absent, until `NodesDown` or `NameWinner`.
     uniqueQuorum: bool = true
     /// Whether `Ready` waits for the save of its view (see `totem/saves`). Daemons set this.
     awaitsSaves: bool = false
@@ -68,107 +75,129 @@ machine ViewFilter {
   }
     else "this node is not one of those that take part in views"
 
+  /// The phase follows the stage of the first group.
   phases Waiting, Exchanging, Installing, Stable, Blocked
 
   durable {
+    /// The latest incarnation of any group's process.
     incarnation: int = 0
-    /// The last view that an exchange decided on this node, whether or not it was installed.
+    /// The last view that an exchange of the first group decided on this node, whether or not it was installed.
     memory: Memory? = None
+    /// The name of the group that `memory` belongs to.
+    memoryOwner: text = ""
+    /// The same for all other groups.
+    memories: map<text, Memory> = {}
   }
   state {
-    /// The current ring and round.
-    at: Stamp = Stamp(ring: Ring(rep: self, seq: 0), round: 0)
+    filters: map<text, Filter> =
+      if config.enabled then { "": newFilter(Ring(rep: self, seq: 0), if config.present then Clean else Left) } else {}
+    /// The current ring, all its nodes, and those that take part.
+    filterRing: Ring = Ring(rep: self, seq: 0)
+    ringNodes: set<Node> = {}
     members: set<Node> = {}
     /// Whether the current ring is quorate, or `None` while that is unknown.
     verdict: bool? = None
     /// A quorum result that arrived before its ring.
     early: EarlyQuorum? = None
-    standing: Standing = if config.present then Clean else Left
-    view: View? = None
-    /// The nodes that were with this node in every ring since its view was installed.
-    company: set<Node> = {}
-    /// Every ring since the view was installed is known to have been quorate.
-    steady: bool = false
     /// True between the transitional and the regular configuration. Deliveries still belong to the old view, and new messages wait.
     closing: bool = false
-    /// The process's messages that have not been delivered back to this node yet.
-    pending: list<text> = []
-    /// The number of membership events published in this round.
-    position: int = 0
     /// The exchanges whose view is being saved, oldest first.
-    unsavedViews: list<Stamp> = []
-  }
-  state in Exchanging, Blocked, Installing {
-    reports: map<Node, Report> = {}
-  }
-  state in Exchanging, Blocked {
-    /// The node whose part an administrator or fencer has chosen to continue.
-    named: Node? = None
-  }
-  state in Blocked {
-    reason: Reason = Nobody
-  }
-  state in Installing {
-    next: View? = None
-    ready: set<Node> = {}
-    /// The cause to report if this node's process is evicted.
-    cause: Cause = WasBehind
+    unsavedViews: list<UnsavedView> = []
+    /// The absent nodes that are known on this ring to be fenced or shut down.
+    downNodes: set<Node> = {}
+    /// Unless quorum is unique: the groups whose latest view this daemon has stored. A rival cannot have continued such a view, because
+    /// it would have had to fence this node first.
+    witnessedGroups: set<text> = {}
   }
 
-  include groups/view-filter-decision
+  include groups/view-filter-process
+
+  // ---------------------------------------------------------------- the first group, as properties read it
+
+  fn standing(): Standing = if "" in filters then filters[""].standing else Left
+  fn view(): View? = if "" in filters then filters[""].view else None
+  fn company(): set<Node> = if "" in filters then filters[""].company else {}
+  fn pending(): list<text> = if "" in filters then filters[""].pending else []
+  fn reason(): Reason {
+    if (if "" in filters then filters[""].stage else Ringless) is Halted(why) { return why }
+    return Nobody
+  }
+
+  routine enter(group: text, stage: FilterStage) {
+    filters[group].stage := stage
+    when group == "" else "it is a further group"
+    match stage {
+      Reporting => become Exchanging
+      Halted(_) => become Blocked
+      Storing(_, _, _, _) => become Installing
+      _ => become Stable
+    }
+  }
 
   // ---------------------------------------------------------------- the exchange
 
-  routine publish(event: Event) {
-    position := position + 1
-    emit Published(position: Position(at: at, position: position), event: event)
+  fn memoryOf(group: text): Memory? = if group == "" then memory else get(memories, group)
+  routine remember(group: text, latest: Memory) {
+    if group == "" { memory := Some(latest) } else { memories[group] := latest }
+  }
+
+  fn isUndecided(group: text): bool = filters[group].stage == Reporting or filters[group].stage is Halted(_)
+
+  routine publish(group: text, event: Event) {
+    filters[group].position := filters[group].position + 1
+    emit Published(position: Position(at: filters[group].exchange.at, position: filters[group].position), event, group)
   }
 
   /// Starts an exchange, and discards the messages of the previous one.
-  routine startExchange() {
-    become Exchanging
-    reports := {}
-    named := None
-    next := None
-    ready := {}
-    report()
+  routine startExchange(group: text, named: Node?) {
+    enter(group, Reporting)
+    filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)
+    reportDown(group)
+    report(group)
+  }
+
+  /// Starts another exchange on the same ring, because a process entered or left, or an administrator has chosen.
+  routine nextRound(group: text, named: Node?) {
+    when members != {} else "there is no ring yet"
+    filters[group].exchange.at.round := filters[group].exchange.at.round + 1
+    filters[group].position := 0
+    startExchange(group, named)
   }
 
   /// Multicasts this node's report, once both the ring and its quorum result are known.
-  routine report() {
+  routine report(group: text) {
     when verdict is Some(quorate) else "the ring's quorum is not known yet"
-    emit FilterSend(message: State(Report(at, incarnation, standing, view, company, memory, quorate, steady)))
+    let f = filters[group]
+    let mine = Report(f.exchange.at, f.incarnation, f.standing, f.view, f.company, memoryOf(group), quorate, f.steady)
+    emit FilterSend(message: State(mine), group)
   }
 
-  /// Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors: its `foreign` lists the dirty
-  /// nodes outside this node's part.
-  routine decideExchange() {
-    when members subset keys(reports) else "some members have not reported"
-    match outcome() {
+  routine reportDown(group: text) {
+    when downNodes != {} and isUndecided(group) else "no decision depends on an absent node"
+    emit FilterSend(message: Down(filters[group].exchange.at, downNodes, group in witnessedGroups), group)
+  }
+
+  /// Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors.
+  routine decideExchange(group: text) {
+    let x = filters[group].exchange
+    when members subset keys(x.reports) else "some members have not reported"
+    emit ExchangeDecided(at: x.at, foreign: foreignTo(x, self), group)
+    match outcomeOf(x, config.uniqueQuorum) {
       Waits(why) => {
-        emit ExchangeDecided(at: at, foreign: foreign())
-        if phase != Blocked or why != reason { publish(Blocks(why)) }
-        become Blocked
-        reason := why
+        if filters[group].stage != Halted(why) { publish(group, Blocks(why)) }
+        enter(group, Halted(why))
       }
       Goes(coming) => {
-        cause := whyNot()
-        become Installing
-        next := Some(coming)
-        ready := {}
-        memory := Some(
-          Memory(
-            view: coming.id,
-            members: keys(coming.members),
-            included: get(coming.members, self) == Some(incarnation)
-          )
-        )
-        emit ExchangeDecided(at: at, foreign: foreign())
+        enter(group, Storing(coming, {}, whyNot(x, self), supersededBy(x, coming)))
+        filters[group].exchange := Exchange(at: x.at, reports: x.reports)
+        let included = get(coming.members, self) == Some(filters[group].incarnation)
+        remember(group, Memory(view: coming.id, members: keys(coming.members), included))
+        if not config.uniqueQuorum { witnessedGroups := witnessedGroups + { group } }
         if config.awaitsSaves {
-          unsavedViews := append(unsavedViews, at)
+          unsavedViews := append(unsavedViews, UnsavedView(group, at: x.at))
           emit AwaitSave(owner: "ViewFilter", number: 0)
         } else {
-          emit FilterSend(message: Ready(at))
+          emit FilterSend(message: Ready(x.at), group)
         }
       }
     }
@@ -176,76 +205,99 @@ machine ViewFilter {
 
   on SaveEnded(owner) {
     when owner == "ViewFilter" and unsavedViews != [] else "another machine waits for it"
-    if unsavedViews[0] == at { emit FilterSend(message: Ready(unsavedViews[0])) }
+    let saved = unsavedViews[0]
     unsavedViews := drop(unsavedViews, 1)
+    when get(filters, saved.group) is Some(f) and f.exchange.at == saved.at else "another exchange has begun"
+    emit FilterSend(message: Ready(saved.at), group: saved.group)
   }
 
-  routine installOrEvict(coming: View) {
-    become Stable
-    if get(coming.members, self) == Some(incarnation) {
-      view := Some(coming)
-      standing := Active
-      company := members
-      steady := verdict == Some(true)
-      publish(Installs(coming))
-      for body in pending { emit FilterSend(message: App(view: coming.id, body: body)) }
-    } else if standing == Active {
-      standing := Evicted
-      publish(Evicts(coming, cause))
-      dropPending()
+  routine installOrEvict(group: text, coming: View, cause: Cause) {
+    let f = filters[group]
+    if get(coming.members, self) == Some(f.incarnation) {
+      filters[group] := f with { view: Some(coming), standing: Active, company: members, steady: verdict == Some(true) }
+      publish(group, Installs(coming))
+      for body in f.pending { emit FilterSend(message: App(view: coming.id, body: body), group) }
+    } else if f.standing == Active and mustDiscard(f.view, coming, cause) {
+      filters[group].standing := Evicted
+      publish(group, Evicts(coming, cause))
+      dropPending(group)
+    } else if f.standing == Active {
+      publish(group, Blocks(Superseded))
     }
   }
 
-  /// Reports the pending messages as dropped.
-  routine dropPending() {
-    if pending != [] { emit Dropped(bodies: pending) }
-    pending := []
-  }
-
-  // ---------------------------------------------------------------- inputs: the ring, and quorum
+  // ---------------------------------------------------------------- inputs: the ring, quorum and fencing
 
   on start {
-    when config.enabled else "this node has no group with views"
+    when config.enabled or config.opens else "this node has no group with views"
     incarnation := incarnation + 1
+    if config.enabled { filters[""].incarnation := incarnation }
+    if memory is Some(m) and memoryOwner != "" {
+      memories[memoryOwner] := m
+      memory := None
+    }
+    if config.firstName in memories { memory := Some(memories[config.firstName]) }
+    memories := memories - { config.firstName }
+    memoryOwner := config.firstName
+  }
+
+  /// Begins to take part in a further group.
+  routine open(group: text) {
+    when group not in filters and group != "" and config.opens else "the group is known, or cannot be opened"
+    filters[group] := newFilter(filterRing, Left) with { incarnation: incarnation }
+    if members != {} { beginRing(group) }
+  }
+
+  routine beginRing(group: text) {
+    filters[group].exchange.at := Stamp(ring: filterRing, round: 0)
+    filters[group].position := 0
+    publish(group, Nodes(ringNodes))
+    if verdict is Some(quorate) { noteQuorum(group, quorate) }
+    startExchange(group, None)
   }
 
   on FilterTransitional(members: along) {
-    when config.enabled else "this node has no group with views"
+    when config.enabled or config.opens else "this node has no group with views"
     closing := true
     // The transitional configuration of a first ring may be empty.
-    company := company & (along + { self })
+    for group, f in filters { filters[group].company := f.company & (along + { self }) }
   }
 
   on RingInstalled(ring, members: installed) {
-    when config.enabled else "this node has no group with views"
-    steady := steady and verdict == Some(true)
-    verdict := None
-    at := Stamp(ring: ring, round: 0)
-    members := match config.participants {
-      None => installed
-      Some(all) => installed & all
+    when config.enabled or config.opens else "this node has no group with views"
+    filters := {
+      group: f with { steady: f.steady and verdict == Some(true) }
+      for group, f in filters
+      where group == "" or f.standing != Left
     }
+    filterRing := ring
+    ringNodes := installed
+    members := installed & (config.participants ?? installed)
     closing := false
-    position := 0
-    publish(Nodes(installed))
+    downNodes := {}
+    verdict := None
     if early is Some(result) and result.ring == ring { recordQuorum(result.quorate) }
-    startExchange()
+    for group in keys(filters) { beginRing(group) }
   }
 
   on Quorum(ring, quorate) {
     early := Some(EarlyQuorum(ring: ring, quorate: quorate))
-    when ring == at.ring else "of another ring"
+    when ring == filterRing else "of another ring"
     let before = verdict
     recordQuorum(quorate)
-    if verdict != before and (phase == Exchanging or phase == Blocked) { report() }
+    for group in keys(filters) {
+      noteQuorum(group, verdict == Some(true))
+      if verdict != before and isUndecided(group) { report(group) }
+    }
   }
 
   routine recordQuorum(ringQuorate: bool) {
-    let quorate = ringQuorate and mostTakePart()
-    verdict := Some(quorate)
+    verdict := Some(ringQuorate and mostTakePart())
     early := None
-    steady := steady and quorate
-    publish(QuorumIs(quorate))
+  }
+  routine noteQuorum(group: text, quorate: bool) {
+    filters[group].steady := filters[group].steady and quorate
+    publish(group, QuorumIs(quorate))
   }
 
   /// Any two quorums must share a node that stores views, so a majority of the participants is required too.
@@ -258,122 +310,83 @@ machine ViewFilter {
     Some(all) => peer in all
   }
 
-  on FilterDeliver(message, from: peer) {
+  on NodesDown(nodes) {
+    when not config.uniqueQuorum and not nodes - ringNodes subset downNodes else "no group waits for these nodes"
+    downNodes := downNodes + (nodes - ringNodes)
+    for group in keys(filters) { reportDown(group) }
+  }
+
+  on NameWinner(winner: who, group) {
+    when get(filters, group) is Some(f) and (f.stage is Halted(_) or contenders(f.stage) != {})
+      else "nothing is blocked here"
+    when isEligible(f.exchange, who) or who in contenders(f.stage) else "the named node has no state to continue from"
+    emit FilterSend(message: Named(f.exchange.at, winner: who), group)
+  }
+
+  /// The nodes among which an administrator can choose although a view is installed.
+  fn contenders(stage: FilterStage): set<Node> = match stage {
+    Running(_, nodes, superseded) where superseded != {} => nodes + superseded
+    _ => {}
+  }
+
+  // ---------------------------------------------------------------- inputs: the other filters
+
+  on FilterDeliver(message, from: peer, group) {
     when takesPart(peer) else "the sender is not a participant"
+    if size(filters) < 2 * mostViewGroups { open(group) }
+    when group in filters else "this node does not take part in the group"
     match message {
-      State(r) => receiveReport(peer, r)
-      Ready(stamp) => receiveReady(peer, stamp)
-      Named(stamp, who) => receiveWinner(stamp, who)
-      Enters => nextRound()
+      State(r) => receiveReport(group, peer, r)
+      Ready(stamp) => receiveReady(group, peer, stamp)
+      Named(stamp, who) => receiveWinner(group, stamp, who)
+      Down(stamp, nodes, witnessed) => receiveDown(group, stamp, nodes, witnessed)
+      Enters => nextRound(group, None)
       Leaves(which) => {
-        if peer == self and which == incarnation { completeLeave() }
-        nextRound()
+        if peer == self and which == filters[group].incarnation { completeLeave(group) }
+        nextRound(group, None)
       }
-      App(id, body) => receiveMessage(peer, id, body)
+      App(id, body) => receiveMessage(group, peer, id, body)
     }
   }
 
-  /// Completes this process's leave. A process that was evicted in the meantime stays evicted.
-  routine completeLeave() {
-    if standing != Evicted {
-      standing := Left
-      dropPending()
-    }
-    emit Gone
+  routine receiveReport(group: text, peer: Node, r: Report) {
+    when r.at == filters[group].exchange.at else "the message belongs to another exchange"
+    when isUndecided(group) else "decided"
+    filters[group].exchange.reports[peer] := r
+    decideExchange(group)
   }
 
-  routine receiveReport(peer: Node, r: Report) {
-    when r.at == at else "the message belongs to another exchange"
-    when phase == Exchanging or phase == Blocked else "decided"
-    reports[peer] := r
-    decideExchange()
-  }
-
-  routine receiveReady(peer: Node, stamp: Stamp) {
-    when stamp == at else "the message belongs to another exchange"
-    when phase == Installing else "not asked"
-    ready := ready + { peer }
+  routine receiveReady(group: text, peer: Node, stamp: Stamp) {
+    when stamp == filters[group].exchange.at else "the message belongs to another exchange"
+    when filters[group].stage is Storing(coming, before, cause, superseded) else "not asked"
+    let ready = before + { peer }
     if members subset ready {
-      if next is Some(coming) { installOrEvict(coming) }
-    }
-  }
-
-  routine receiveWinner(stamp: Stamp, who: Node) {
-    when stamp == at and phase == Blocked else "no decision is pending"
-    when match get(reports, who) {
-      None => false
-      Some(r) => r.standing == Active or r.standing == Clean and active() == {}
-    }
-      else "the named node has no state to continue from"
-    named := Some(who)
-    decideExchange()
-  }
-
-  /// Starts another exchange on the same ring, because a process entered or left.
-  routine nextRound() {
-    when members != {} else "there is no ring yet"
-    at := at with { round: at.round + 1 }
-    position := 0
-    startExchange()
-  }
-
-  routine receiveMessage(peer: Node, id: ViewId, body: text) {
-    when phase == Stable and standing == Active else "no view is open"
-    when match view {
-      None => false
-      Some(v) => v.id == id
-    }
-      else "sent in another view"
-    if peer == self { pending := drop(pending, 1) }
-    emit Received(view: id, body: body, from: peer)
-  }
-
-  // ---------------------------------------------------------------- inputs: the process, and the administrator
-
-  on ToGroup(body) {
-    if standing == Evicted or standing == Left {
-      emit Dropped(bodies: [body])
+      enter(group, Running(coming.id, keys(coming.members), superseded))
+      filters[group].exchange := Exchange(at: stamp)
+      installOrEvict(group, coming, cause)
     } else {
-      pending := append(pending, body)
-      match view {
-        Some(v) where phase == Stable and not closing => emit FilterSend(message: App(view: v.id, body: body))
-        _ => ignore "it waits for the next view"
-      }
+      enter(group, Storing(coming, ready, cause, superseded))
     }
   }
 
-  on LeaveGroup {
-    when standing == Clean or standing == Active else "it is not in the group"
-    emit FilterSend(message: Leaves(incarnation))
-  }
-
-  /// A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
-  /// any view stored after its own.
-  on RejoinWithState(known: id) {
-    when standing == Left else "only a process that left can rejoin"
-    standing := Active
-    match view {
-      Some(v) where v.id == id => ignore "the view that this node knows"
-      _ => view := Some(View(id, members: {}, joined: {}, left: {}))
+  routine receiveWinner(group: text, stamp: Stamp, who: Node) {
+    let f = filters[group]
+    when stamp == f.exchange.at else "no decision is pending"
+    if who in contenders(f.stage) {
+      nextRound(group, Some(who))
+    } else if f.stage is Halted(_) and isEligible(f.exchange, who) {
+      filters[group].exchange.named := Some(who)
+      decideExchange(group)
     }
-    if memory is Some(m) and later(m.view, id) { memory := Some(m with { included: false }) }
-    company := { self }
-    steady := false
-    emit FilterSend(message: Enters)
   }
 
-  on Restarted {
-    incarnation := incarnation + 1
-    standing := Clean
-    view := None
-    company := {}
-    steady := false
-    dropPending()
-    emit FilterSend(message: Enters)
-  }
-
-  on NameWinner(winner: who) {
-    when phase == Blocked else "nothing is blocked here"
-    emit FilterSend(message: Named(at, winner: who))
+  routine receiveDown(group: text, stamp: Stamp, nodes: set<Node>, witnessed: bool) {
+    let x = filters[group].exchange
+    when stamp == x.at and isUndecided(group) else "no decision is pending"
+    filters[group].exchange := x with {
+      down: x.down + nodes,
+      witnessed: x.witnessed + (if witnessed then nodes else {})
+    }
+    decideExchange(group)
   }
 }

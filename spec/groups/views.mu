@@ -1,10 +1,10 @@
-/// The service for a group with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
-/// to the local process, which is a client of the node. A node has one such group, with one process in it. A process is *clean* if it
-/// joins without application state.
+/// The service for groups with views on a corosync node. It connects `ViewFilter` (groups/view-filter) to the ring, to votequorum and
+/// to the local processes, which are clients of the node. A node has one process in each group, and a client is in one group. A process
+/// is *clean* if it joins without application state. A group is either configured on all nodes, or opened by an application on any node.
 ///
-/// Messages. The filters' messages travel as `FilterMcast` in the ring's total order. On a new ring they are held until the services
-/// have synchronised. On the wire each is a multicast to a CPG group that no process joins, so corosync orders it and delivers it to no
-/// client. Clients use the `View…` signals below.
+/// Messages. The filters' messages travel as `FilterMcast` in the ring's total order, or as `OpenedMcast` for an opened group. On a new
+/// ring they are held until the services have synchronised. On the wire each is a multicast to a CPG group that no process joins, so
+/// corosync orders it and delivers it to no client. Clients use the `View…` signals below.
 ///
 /// In a normal run, a client requests `ViewJoin`, the filter installs a view, and the client receives it as a `ViewEvent`. Each
 /// `ViewSend` then reaches the members as `ViewDeliver`. `ViewLeave` is confirmed by `ViewLeft`.
@@ -12,18 +12,19 @@
 /// `Viewed2` and the models derived from it (groups/models/views) check the invariants of groups/properties. `Viewed2Says` also checks
 /// that flow control counts exactly the pending messages (`owed`).
 
-use totem/types: Ring, SyncDone, Multicast, Deliver, Transitional, Regular, GroupMessage, ViewId
+use totem/types: Ring, SyncDone, Multicast, Deliver, Transitional, Regular, Payload, ViewId
 use votequorum/messages: QuorumChanged
 use groups/view-filter-messages: FilterSend, FilterDeliver, FilterTransitional, RingInstalled, Quorum, ToGroup,
-  LeaveGroup, RejoinWithState, Restarted, Gone, Received, Dropped, Published, Event, Position
+  LeaveGroup, RejoinWithState, Restarted, Gone, Received, Dropped, Published, Event, Position, mostViewGroups
 
 /// The result of a request. The names are those of cs_error_t.
 type ViewResult = Ok | TryAgain | Exist | NotExist | InvalidParam | Access | TooBig | NotSupported
 
 // ------------------------------------------------------------------ between the service and its clients on this node
 
-/// From a client, which the host identifies by a number: join the group, without state or with the state of `view`.
-signal ViewJoin(client: int, group: text, view: ViewId?)
+/// From a client, which the host identifies by a number: join the group, without state or with the state of `view`. With `opens`, the
+/// group need not be configured.
+signal ViewJoin(client: int, group: text, view: ViewId?, opens: bool = false)
 signal ViewLeave(client: int)
 /// Multicast this in the view that is installed, or in the next; `size` is in bytes.
 signal ViewSend(client: int, body: text, size: int)
@@ -51,168 +52,197 @@ const overhead: int = 200
 
 machine Views {
   config {
-    /// The name of the group; without one this node has none.
+    /// The name of the filter's first group.
     group: text? = None
-    /// The number of bytes that may be in flight or retained for the next view before the process gets `TryAgain`.
+    /// The names of the other configured groups.
+    further: set<text> = {}
+    /// Whether applications may open groups. Daemons set this.
+    opens: bool = false
+    /// The list of participants that the filter has, or the empty set. An opened group needs the same list on all its nodes.
+    listed: set<Node> = {}
+    /// For each group, the number of bytes that may be in flight or retained for the next view before the process gets `TryAgain`.
     underWay: int = 1_048_576
   }
   state {
-    /// The local process, from its join until its leave is complete.
-    ours: Process? = None
-    /// The last process with state was evicted, and no clean process has joined since.
-    evicted: bool = false
-    /// The sizes of the process's messages that have not been delivered back to this node yet, including their headers.
-    owed: list<int> = []
+    /// The local process of each group, from its join until its leave is complete. All these variables use the filter's keys.
+    attendees: map<text, Process> = {}
+    /// The groups whose last process with state was evicted, and which no clean process has joined since.
+    evictedFrom: set<text> = {}
+    /// The sizes of each process's messages that have not been delivered back to this node yet, including their headers.
+    owing: map<text, list<int>> = {}
     ring: Ring? = None
     synchronised: bool = false
     /// The messages that wait for the end of the synchronisation.
-    held: list<GroupMessage> = []
+    held: list<Payload> = []
   }
+
+  fn keyOf(group: text): text = if config.group == Some(group) then "" else group
+  fn isConfigured(group: text): bool = config.group == Some(group) or group in config.further
+  fn serves(): bool = config.group != None or config.opens
+  fn groupOf(client: int): text? = first([key for key, one in attendees where one.client == client])
+
+  /// The first group, as properties read it.
+  fn ours(): Process? = get(attendees, "")
+  fn evicted(): bool = "" in evictedFrom
+  fn owed(): list<int> = get(owing, "") ?? []
 
   // ---------------------------------------------------------------- requests
 
-  on ViewJoin(client, group, view: known) {
-    let result = admission(client, group, known)
+  on ViewJoin(client, group: name, view: known, opens) {
+    let result = admission(client, name, known, opens)
     emit ViewAnswer(client, result: result)
     when result == Ok else "it may not join now"
-    ours := Some(Process(client: client, presence: Present))
+    let group = keyOf(name)
+    attendees[group] := Process(client: client, presence: Present)
     match known {
       None => {
-        evicted := false
-        emit Restarted
+        evictedFrom := evictedFrom - { group }
+        emit Restarted(group)
       }
-      Some(view) => emit RejoinWithState(known: view)
+      Some(view) => emit RejoinWithState(known: view, group)
     }
   }
 
-  fn admission(client: int, group: text, known: ViewId?): ViewResult {
-    if config.group == None { return NotSupported }
-    if config.group != Some(group) { return NotExist }
-    return match ours {
+  fn admission(client: int, name: text, known: ViewId?, opens: bool): ViewResult {
+    if not isConfigured(name) and not (opens and config.opens and name != "") {
+      return if config.group == None then NotSupported else NotExist
+    }
+    let group = keyOf(name)
+    if groupOf(client) is Some(other) and other != group {
+      return if attendees[other].presence == Going then TryAgain else Exist
+    }
+    return match get(attendees, group) {
       Some(one) where one.presence == Going => TryAgain
       Some(one) where one.client != client or one.presence == Present => Exist
+      None where size(attendees) >= mostViewGroups => TooBig
       _ => match known {
         None => Ok
-        Some(view) => checkRejoin(view)
+        Some(view) => checkRejoin(group, view)
       }
     }
   }
 
   /// Checks a join with state. After an eviction only a clean process may join, and the view's lineage cannot have started on a
   /// later ring than the current one.
-  fn checkRejoin(view: ViewId): ViewResult = match ring {
+  fn checkRejoin(group: text, view: ViewId): ViewResult = match ring {
     None => TryAgain
-    Some(now) => if evicted then Access else if view.lineage.ring.seq > now.seq then InvalidParam else Ok
+    Some(now) => if group in evictedFrom then Access else if view.lineage.ring.seq > now.seq then InvalidParam else Ok
   }
 
   on ViewLeave(client) {
-    match ours {
-      Some(one) where one.client == client and one.presence != Going => {
-        emit ViewAnswer(client, result: Ok)
-        beginLeave(one)
-      }
-      _ => emit ViewAnswer(client, result: NotExist)
+    if groupOf(client) is Some(group) and attendees[group].presence != Going {
+      emit ViewAnswer(client, result: Ok)
+      beginLeave(group)
+    } else {
+      emit ViewAnswer(client, result: NotExist)
     }
   }
   on ViewFinalize(client) {
-    when ours is Some(one) and one.client == client and one.presence != Going else "its process is not in the group"
-    beginLeave(one)
+    when groupOf(client) is Some(group) and attendees[group].presence != Going else "its process is in no group"
+    beginLeave(group)
   }
 
   /// An evicted process leaves without a message, because the other nodes have already excluded it.
-  routine beginLeave(one: Process) {
-    if one.presence == Outcast {
-      ours := None
-      emit ViewLeft(client: one.client)
+  routine beginLeave(group: text) {
+    if attendees[group].presence == Outcast {
+      dismiss(group)
     } else {
-      ours := Some(one with { presence: Going })
-      emit LeaveGroup
+      attendees[group].presence := Going
+      emit LeaveGroup(group)
     }
+  }
+  routine dismiss(group: text) {
+    emit ViewLeft(client: attendees[group].client)
+    attendees := attendees - { group }
   }
 
   on ViewSend(client, body, size: bytes) {
-    match ours {
-      Some(one) where one.client == client and one.presence == Present => {
-        let result = capacity(bytes)
-        emit ViewAnswer(client, result: result)
-        when result == Ok else "the message is too large, or the send queue is full"
-        owed := append(owed, bytes + overhead)
-        emit ToGroup(body)
-      }
-      _ => emit ViewAnswer(client, result: NotExist)
+    if groupOf(client) is Some(group) and attendees[group].presence == Present {
+      let sizes = get(owing, group) ?? []
+      let result = capacity(sizes, bytes)
+      emit ViewAnswer(client, result: result)
+      when result == Ok else "the message is too large, or the send queue is full"
+      owing[group] := append(sizes, bytes + overhead)
+      emit ToGroup(body, group)
+    } else {
+      emit ViewAnswer(client, result: NotExist)
     }
   }
 
-  fn capacity(bytes: int): ViewResult =
+  fn capacity(sizes: list<int>, bytes: int): ViewResult =
     if bytes > largest then TooBig
-    else if owed != [] and sum(owed) + bytes + overhead > config.underWay then TryAgain
+    else if sizes != [] and sum(sizes) + bytes + overhead > config.underWay then TryAgain
     else Ok
 
   // ---------------------------------------------------------------- notifications to the process
 
-  on Published(position, event) {
-    when ours is Some(one) else "nobody is in the group here"
-    match event {
-      Evicts(_, _) => {
-        evicted := true
-        if one.presence == Present { ours := Some(one with { presence: Outcast }) }
-      }
-      _ => ignore "it stays"
+  on Published(position, event, group) {
+    when get(attendees, group) is Some(one) else "no process is in the group here"
+    if event is Evicts(_, _) {
+      evictedFrom := evictedFrom + { group }
+      if one.presence == Present { attendees[group].presence := Outcast }
     }
     emit ViewEvent(client: one.client, position: position, event: event)
   }
-  on Received(view, body, from) {
-    if from == self { owed := drop(owed, 1) }
-    when ours is Some(one) else "nobody is in the group here"
+  on Received(view, body, from, group) {
+    if from == self and group in owing {
+      if size(owing[group]) > 1 {
+        owing[group] := drop(owing[group], 1)
+      } else {
+        owing := owing - { group }
+      }
+    }
+    when get(attendees, group) is Some(one) else "no process is in the group here"
     emit ViewDeliver(client: one.client, view: view, body: body, node: from)
   }
-  on Dropped(bodies) {
-    owed := []
-    when ours is Some(one) else "nobody is in the group here"
+  on Dropped(bodies, group) {
+    owing := owing - { group }
+    when get(attendees, group) is Some(one) else "no process is in the group here"
     emit ViewDropped(client: one.client, count: size(bodies))
   }
-  on Gone {
-    when ours is Some(one) and one.presence == Going else "no leave is pending"
-    ours := None
-    emit ViewLeft(client: one.client)
+  on Gone(group) {
+    when get(attendees, group) is Some(one) and one.presence == Going else "no leave is pending"
+    dismiss(group)
   }
 
   // ---------------------------------------------------------------- the ring, and quorum
 
-  on FilterSend(message) {
-    when config.group is Some(group) else "this node has no group with views"
-    if synchronised {
-      emit Multicast(payload: FilterMcast(group, message))
-    } else {
-      held := append(held, message)
-    }
+  on FilterSend(message, group) {
+    when (if group == "" then config.group else Some(group)) is Some(name) else "this node has no first group"
+    let payload = if isConfigured(name) then FilterMcast(name, message) else OpenedMcast(name, config.listed, message)
+    if synchronised { emit Multicast(payload) } else { held := append(held, payload) }
   }
+  /// Nodes that disagree on the participants, or on whether the group is configured, do not hear each other. Their exchange never ends.
   on Deliver(payload, from: peer) {
-    when payload is FilterMcast(group, message) and config.group == Some(group) else "of another service"
-    emit FilterDeliver(message, from: peer)
+    match payload {
+      FilterMcast(name, message) where isConfigured(name) => emit FilterDeliver(message, from: peer, group: keyOf(name))
+      OpenedMcast(name, listed, message) where config.opens
+        and listed == config.listed
+        and name != ""
+        and not isConfigured(name) => emit FilterDeliver(message, from: peer, group: name)
+      _ => ignore "of another service"
+    }
   }
   /// This machine forwards configuration changes, so that the filter receives them in order with the messages.
   on Transitional(ring, members) {
-    when config.group is Some(_) else "this node has no group with views"
+    when serves() else "this node has no group with views"
     emit FilterTransitional(ring, members: members)
   }
   on Regular(ring: installed, members) {
-    when config.group is Some(_) else "this node has no group with views"
+    when serves() else "this node has no group with views"
     ring := Some(installed)
     synchronised := false
     emit RingInstalled(ring: installed, members: members)
   }
   on SyncDone(ring: done) {
-    when config.group is Some(_) and ring == Some(done) else "views are disabled, or the ring is an earlier one"
+    when serves() and ring == Some(done) else "views are disabled, or the ring is an earlier one"
     synchronised := true
-    for message in held {
-      if config.group is Some(group) { emit Multicast(payload: FilterMcast(group, message)) }
-    }
+    for payload in held { emit Multicast(payload) }
     held := []
   }
 
   on QuorumChanged(quorate) {
-    when config.group is Some(_) else "this node has no group with views"
+    when serves() else "this node has no group with views"
     when ring is Some(now) else "there is no ring yet"
     emit Quorum(ring: now, quorate: quorate)
   }

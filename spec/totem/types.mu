@@ -57,6 +57,7 @@ type Report = {
 
 /// The messages that view filters exchange in the ring's order. The body of an application's message is bytes, one character below
 /// U+0100 for each. `Ready` confirms that the next view is stored, `Named` chooses the part that continues, and `Enters` adds a process.
+/// `Down` names absent nodes that were fenced or have shut down. It is `witnessed` if the sender's daemon has run since the last view.
 type GroupMessage =
   | State(report: Report)
   | Ready(at: Stamp)
@@ -64,6 +65,7 @@ type GroupMessage =
   | Enters
   | Leaves(incarnation: int)
   | App(view: ViewId, body: text)
+  | Down(at: Stamp, nodes: set<Node>, witnessed: bool)
 
 /// The message of a service to all members:
 ///
@@ -72,7 +74,8 @@ type GroupMessage =
 /// - Service synchronisation after a new ring: `ServiceBuild` and `Barrier`.
 /// - Process groups: `ProcJoin`, `ProcLeave`, `GroupMcast` and its fragments, whose `size` counts bytes. During synchronisation,
 ///   `Downlist` names the nodes that the sender lost, and `JoinList` its processes.
-/// - View filters: `FilterMcast`.
+/// - View filters: `FilterMcast`, and `OpenedMcast` for a group that an application has opened. It has the sender's list of
+///   participants, which is empty if all nodes take part.
 /// - cfg: `ReloadConfig`, `ActivateCrypto` (switch to the reloaded key), `KillNode` (that node must exit) and `ShutdownNode` (the
 ///   sender shuts down).
 /// - Models: `Note`, a numbered test message.
@@ -99,6 +102,7 @@ type Payload =
   | GroupFragmentOf(whole: int, group: text, pid: int, place: FragmentPosition, body: text, size: int)
   | KillNode(node: Node, reason: text)
   | ShutdownNode
+  | OpenedMcast(group: text, participants: set<Node>, message: GroupMessage)
 
 /// Bytes, one character below U+0100 for each.
 opaque Bytes

@@ -1,9 +1,11 @@
+import { existsSync } from 'node:fs'
 import { hostname } from 'node:os'
 import path from 'node:path'
 import { loadCorosyncConf } from '../advise/corosync/file.ts'
 import type { NodeId } from '../core/machine.ts'
 import { configureNode } from '../runtime/control/configure.ts'
 import { readListen } from '../runtime/control/metrics-server.ts'
+import { earlierSatelliteFolders, systemFolders } from '../runtime/control/state-folder.ts'
 import { withKey } from '../runtime/satellites/listing.ts'
 import { type SatelliteListing, satelliteConfig, startSatellite } from '../runtime/satellites/satellite-live.ts'
 import {
@@ -39,7 +41,9 @@ interface SatelliteOptions {
 const misuse = 4
 
 /** Runs one satellite until SIGTERM, SIGINT, `stop` over the control socket (0), or until it halts (1). */
-export async function run(options: SatelliteOptions): Promise<number> {
+export async function run(given: Partial<SatelliteOptions>): Promise<number> {
+  const isInstalled = given.config === undefined
+  const options: SatelliteOptions = { config: '/etc/corosync/corosync.conf', resources: isInstalled, ...given }
   const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
   if (metrics === null)
     return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9664, found ${options.metrics}`, misuse)
@@ -62,7 +66,7 @@ export async function run(options: SatelliteOptions): Promise<number> {
         if ('wrong' in next) throw new Error(next.wrong.join('; '))
         return { ...next, ...withKey(next.file) }
       },
-      folder: options.state ?? path.join('.muster', `satellite-${id}`),
+      folder: options.state ?? (isInstalled ? installedFolder(id) : path.join('.muster', `satellite-${id}`)),
       corosyncIpc: options.corosyncIpc === true,
       seed: options.seed ?? Date.now() % 2 ** 32,
       ...(metrics && { metrics }),
@@ -76,6 +80,12 @@ export async function run(options: SatelliteOptions): Promise<number> {
   } catch (error) {
     return fail((error as Error).message, exitCodeOf(error))
   }
+}
+
+/** A folder of an earlier release stays in use, since it knows which resources may be active. */
+function installedFolder(id: NodeId): string {
+  const hasState = (folder: string): boolean => existsSync(path.join(folder, `kept_${id}`))
+  return [systemFolders.node, ...earlierSatelliteFolders()].find(hasState) ?? systemFolders.node
 }
 
 async function read(name: string): Promise<Omit<SatelliteListing, 'key'> | { readonly wrong: readonly string[] }> {

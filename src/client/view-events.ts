@@ -63,10 +63,11 @@ export interface ViewInstalled extends Stamped {
  * - `behind`: a node remembers a later view than the processes with state.
  * - `unfenced`: both nodes could be quorate alone, as with `two_node`, and the absent one is not confirmed as fenced.
  * - `nobody`: the group is empty.
+ * - `superseded`: the group continues in another lineage, which does not descend from this process's state. The process keeps its state.
  */
 export interface Blocked extends Stamped {
   readonly event: 'blocked'
-  readonly reason: 'no-quorum' | 'several-dirty' | 'behind' | 'unfenced' | 'nobody'
+  readonly reason: 'no-quorum' | 'several-dirty' | 'behind' | 'unfenced' | 'nobody' | 'superseded'
 }
 
 /**
@@ -74,7 +75,7 @@ export interface Blocked extends Stamped {
  *
  * - `behind`: the others reached a later view while this process was away.
  * - `not-steady`: the others kept quorum throughout, and this process did not.
- * - `not-named`: an administrator or fencer chose another partition to continue, with the request `view-name`.
+ * - `not-named`: an administrator chose another partition to continue, with `muster view choose` or `name`.
  */
 export interface Evicted extends Stamped {
   readonly event: 'evicted'

@@ -11,7 +11,7 @@ export interface ViewsOptions {
 }
 
 /**
- * A connection to a node, as that node's only process in its group with views. When the connection closes, the process leaves the group.
+ * A connection to a node, as that node's only process in one group with views. When the connection closes, the process leaves the group.
  *
  * A process starts clean, that is, without state. From its first `view` it has the group's state and is dirty: it can continue only in
  * the partition that shares this state. An evicted process discards its state and joins again, clean.
@@ -22,10 +22,15 @@ export interface ViewsClient {
    * that view, the last that it received. Resolves when the node has accepted the request; `view`, `blocked` or `evicted` follows. Waits
    * while the node has no ring yet, and while a leave is in progress.
    *
-   * Rejects with `NotSupported` if the node has no group with views, `NotExist` if its group has another name, `Exist` if it already has
+   * Rejects with `NotSupported` if the node has no `--views`, `NotExist` if its groups have other names, `Exist` if it already has
    * a process in the group, `Access` if the process was evicted and has not restarted, and `InvalidParam` if that view is in the future.
    */
   readonly join: (group: string, remembers?: ViewName) => Promise<void>
+  /**
+   * Like `join`, but the group need not be configured with `--views`: all ring nodes begin to take part in it. Rejects with `TooBig` if
+   * the node has processes in 1,000 groups.
+   */
+  readonly open: (group: string, remembers?: ViewName) => Promise<void>
   /** Leaves without waiting for queued messages, which are rejected. The last event is `left`. Rejects with `NotExist`. */
   readonly leave: () => Promise<void>
   /**
@@ -51,6 +56,7 @@ export async function connectViews({ socket, onEvent }: ViewsOptions): Promise<V
   )
   return {
     join: (group, remembers) => enqueue({ do: 'view-join', group, ...(remembers && { remembers }) }),
+    open: (group, remembers) => enqueue({ do: 'view-join', group, open: true, ...(remembers && { remembers }) }),
     // This bypasses the queue, where messages may wait for long while the group is blocked.
     leave: () => sendNow({ do: 'view-leave' }),
     send: body => send('view-send', body),

@@ -217,7 +217,6 @@ describe('the command line', () => {
     writeFileSync(at('two.conf'), printCorosyncConf(await confOf(2)))
     const told = (...args: string[]) => refused('node', '--config', at('two.conf'), '--id', '1', ...args)
     expect(await told('--views', '')).toEqual([4, 'muster node: --views must be a name of 1 to 114 bytes\n'])
-    expect(await told('--view-nodes', '1')).toEqual([4, 'muster node: --view-nodes requires --views\n'])
     expect(await told('--views', 'db', '--view-nodes', '1,7')).toEqual([
       4,
       'muster node: --view-nodes: expected nodeids from two.conf such as 1,2, found 1,7\n',

@@ -7,6 +7,7 @@ import { blocksOf, utilizationOf } from './blocks.ts'
 import { type Document, resolved } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'
 import { isRemoteConnection, pairIn } from './remotes.ts'
+import { isRestartSet, restartBansIn } from './restart-marks.ts'
 
 const sorts = { primitive: 'Primitive', group: 'Group', clone: 'Clone', master: 'Clone', bundle: 'Bundle' } as const
 
@@ -46,7 +47,18 @@ function resourcesIn(document: Document): readonly Configured[] {
   for (const child of document.resources) add(child, null)
   const indices = new Map(all.map(({ entry }, at) => [entry.name, at]))
   const locks = locksIn(document)
-  return all.map(one => ({ ...one, entry: withLinks(one, indices, locks.get(one.entry.name)) }))
+  const bans = restartBansIn(document.configuration)
+  return all.map(one => {
+    const linked = withLinks(one, indices, locks.get(one.entry.name))
+    const hosts = one.element.children.some(isRestartSet) ? [''] : bans.get(one.entry.name)
+    return { ...one, entry: hosts ? withRestarts(linked, hosts) : linked }
+  })
+}
+
+/** Adds the internal meta-attribute `#restart`, from which `spec/cluster/recovery.mu` learns that a start will follow. */
+function withRestarts(entry: ResourceEntry, hosts: readonly string[]): ResourceEntry {
+  const blocks = hosts.map(host => make.block({ rule: always, values: valuesOf([['#restart', host]]) }))
+  return make.resource({ ...entry, meta: new List([...blocks, ...entry.meta.items]) })
 }
 
 type Lock = Readonly<Record<'#locked-to' | '#locked-since', string>>

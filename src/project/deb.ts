@@ -62,6 +62,7 @@ function addSystemFiles(root: string): void {
     'muster.service',
     'muster-qdevice.service',
     'muster-ticket.service',
+    'muster-satellite.service',
     'muster-recheck.service',
     timer,
   ])

@@ -1,10 +1,10 @@
 import type { Status } from '../runtime/control/event-log.ts'
-import type { ViewStatus } from '../runtime/groups/view-status.ts'
 import type { LinkStatus } from '../runtime/ring/udp.ts'
 import type { MemberStatus } from '../runtime/tickets/member.ts'
 import { listText } from '../runtime/tickets/members/status.ts'
 import type { TicketStatus } from '../runtime/tickets/ticket.ts'
 import { type TracesStatus, verdictText } from '../trace/rechecks.ts'
+import { viewRows } from './views-text.ts'
 
 /** The fields that a daemon reports only while its controller or its disk holds it up. */
 interface Trouble {
@@ -130,7 +130,7 @@ function nodeRows(status: Status): (readonly [string, string | number])[] {
     ['total votes', status.totalVotes ?? 'unknown'],
     ['quorum', status.quorum ?? 'unknown'],
     ...(status.links ?? []).map(linkRow),
-    ...(status.views ? viewRows(status.views) : []),
+    ...(status.viewGroups ?? (status.views ? [status.views] : [])).flatMap(viewRows),
     ...(status.satellites ? satelliteRows(status.satellites) : []),
   ]
 }
@@ -147,24 +147,4 @@ function satelliteRows(satellites: NonNullable<Status['satellites']>): (readonly
     parent === null ? 'satellites without a parent' : `satellites of node ${parent}`,
     ids.join(' '),
   ])
-}
-
-/** The label for each standing of a process in a group with views. An active process holds state, so it is dirty. */
-export const standingLabels = { clean: 'clean', active: 'dirty', evicted: 'evicted', left: 'none' } as const
-
-function viewRows(views: ViewStatus): (readonly [string, string])[] {
-  const { group, phase, reason, standing, view, reports, waitsFor } = views
-  const named = (one: { readonly lineage: string; readonly generation: number }) =>
-    `view ${one.generation} of lineage ${one.lineage}`
-  const dirty = reports.map(
-    one => `${one.node} ${standingLabels[one.standing]}${one.view ? `, ${named(one.view)}` : ''}`,
-  )
-  return [
-    ['group with views', group],
-    ['group state', reason === undefined ? phase : `${phase}: ${reason}`],
-    ['local process', standingLabels[standing]],
-    ...(view ? [['last local view', `${named(view)}, of ${view.members.join(' ')}`] as const] : []),
-    ...dirty.map(line => ['reported by node', line] as const),
-    ...(waitsFor.length > 0 ? [['waits for', waitsFor.join(' ')] as const] : []),
-  ]
 }

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: 'd69f71f37d48520603aabb504178a4bef6c1e25aed6b0a9bf3fd3196aa29890e',
+  hash: 'b424567bc0eb75ff6f94f3ae77d14e2a11d7bbc112ec57645421784ecfbec150',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: 'eef420dcd36b7b144cd7986af18a9a9f05422002c57110a68d9ba8ed9a0e7738',
+  hash: 'c051296deaaaed7b3ba3983f038dd99fc17c536b1a8d20ec7ffbf9237d435c70',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -243,7 +243,7 @@ export const Services: Machine<ServicesConfig, ServicesState, {
   kind: 'machine',
   name: 'Services',
   module: 'cluster/models/deletions',
-  hash: '8b2be794754115416da644ec0a86c2d931f80a92437d6e8892912013758b3a07',
+  hash: 'd4ac6968d521a2241f83279f2a4823f11cab4ed80c1565b6243bcf0e528389e1',
   config: settings.fields,
   phases: [],
   state: rules.state,

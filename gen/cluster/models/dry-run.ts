@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '00dfa19cc4945e0f2874b6a08afc5e8b56bdccb5f2ff0750c74878f1910c1bb9',
+  hash: '210980ef2315ca0d70c084051aa96258a43d484bc56ae59516ed69ee4187695a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'b043718a8c13792f50e6fcbca544dde1ab8e7b7006519491156ed2549bdb4510',
+  hash: 'f8692b3a705c987b4c60c9063166742126c3d220b13f09956c3cf8a87ee37795',
   config: settings.fields,
   phases: [],
   state: rules.state,

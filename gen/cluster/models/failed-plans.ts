@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: '4f34f8b32319a56062932efb44301abe6b9121cdba619087b4f913a0a50da10e',
+  hash: '166e71c54b73d6cfed493f587d068dadb0f996726f2349007715a98767098972',
   config: settings.fields,
   phases: [],
   state: rules.state,

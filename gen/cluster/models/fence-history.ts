@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '05b4c325c7e4114294189e0b8fae7edd2988106e7bd405d51825b2702bfb4fbd',
+  hash: '96a0ba94754d9260cb8f2d0fcf737c113b59bc473f4a0e3f0695cf5611430026',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'f1c478b47a1ef5f9f01f6c77ffbdc453b63320a13ccd5f4218bfc24b12a9b82c',
+  hash: 'c61915caebce684beaef315f714b74d32efb7452c2697ae2c1177ebfe6a5e711',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '1c7dcf8a6523165c61b84e39e23f3dc999fdd786018ea256603c44eaa8d69445',
+  hash: '4f0015a5ed111e989f07c94f565da8d03e7453db7aa57b17e9886f849af5c6c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'ff965acd9e85241b58dab41e4d10cdf2d86316935f0b323fe329385d2ca960c5',
+  hash: 'ba129bd925fe9c6b6dce0770a08bb02dc918f6444cc1dc36861fdfda16ae8f96',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '5385c4c06ab353f1321ad0b72e588730aa0d7eb378eb2d9c8a986ca58ea90115',
+  hash: 'd4cb9a7ff4fdfda0fd185b7aab6ee3f3e43bb1708840ad73d7457262bbfbd16f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const StoredNames: Machine<StoredNamesConfig, StoredNamesState> = {
   kind: 'monitor',
   name: 'StoredNames',
   module: 'cluster/models/kept-names',
-  hash: 'f39cb8c0836dd2667f521921bf44761dffaaf33c75d60897e3cbd1937d5f8b5b',
+  hash: '1192ae63d3ef2d17424facdf216594f0ffa6656220d6fe66d85eeb92bec58b1e',
   config: settings.fields,
   phases: [],
   state: rules.state,

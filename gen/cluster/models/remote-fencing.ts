@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '278f291945fb5cd3c0087815ca542713667f2580e734bc1b5a41ed2f32342ea1',
+  hash: '0a68c23f09fc5075c3da61a13b14409af8def1df0b7c818bd3aa7ae2dfe3a885',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,16 +87,19 @@ export type Listening = Rec & { readonly kind: 'Listening' }
 /** spec/cluster/models/remote-world.mu:57 */
 export type Closed = Rec & { readonly kind: 'Closed' }
 
+/** The satellite has accepted another parent. (spec/cluster/models/remote-world.mu:59) */
+export type Replaced = Rec & { readonly kind: 'Replaced' }
+
 /**
  * Faults at the satellite. `Snap`: its connection breaks. `Isolate`: it also stays unreachable. `Reconnect`: it is reachable again.
- * (spec/cluster/models/remote-world.mu:60)
+ * (spec/cluster/models/remote-world.mu:62)
  */
 export type Snap = Rec & { readonly kind: 'Snap' }
 
-/** spec/cluster/models/remote-world.mu:61 */
+/** spec/cluster/models/remote-world.mu:63 */
 export type Isolate = Rec & { readonly kind: 'Isolate' }
 
-/** spec/cluster/models/remote-world.mu:62 */
+/** spec/cluster/models/remote-world.mu:64 */
 export type Reconnect = Rec & { readonly kind: 'Reconnect' }
 
 export const KnockShape: RecordShape = {
@@ -117,6 +120,8 @@ export const ListeningShape: RecordShape = { kind: 'record', name: 'Listening', 
 
 export const ClosedShape: RecordShape = { kind: 'record', name: 'Closed', tag: true, fields: [] }
 
+export const ReplacedShape: RecordShape = { kind: 'record', name: 'Replaced', tag: true, fields: [] }
+
 export const SnapShape: RecordShape = { kind: 'record', name: 'Snap', tag: true, fields: [] }
 
 export const IsolateShape: RecordShape = { kind: 'record', name: 'Isolate', tag: true, fields: [] }
@@ -136,6 +141,7 @@ const Unlinked$ = maker<Unlinked>('kind', 'satellite')
 const Here$ = maker<Here>('kind')
 const Booted$ = maker<Booted>('kind', 'boots')
 const Listening$ = maker<Listening>('kind')
+const Replaced$ = maker<Replaced>('kind')
 const Opened$ = maker<Opened>('kind', 'ring')
 const Place$ = maker<Place>('ring', 'index', 'part')
 const Attached$ = maker<Attached>('kind', 'parent', 'bond')
@@ -231,21 +237,22 @@ function reactOfAdopter(name: string): Reaction<AdopterWork> {
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('Opened', () => x => onOpened(x))
     .with('Listening', () => x => onListening(x))
+    .with('Replaced', () => x => onReplaced(x))
     .with('Gone', () => (x, { body }) => onGone(x, body as Gone))
     .with('Prepare', () => (x, { body }) => onPrepare(x, body as Prepare))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:70 */
+/** spec/cluster/models/remote-world.mu:72 */
 function onRegular(x: AdopterWork, { ring }: Regular): void {
   const { state } = x
   state.formed = x.wrote(2, ring)
 }
 
-/** spec/cluster/models/remote-world.mu:71 */
+/** spec/cluster/models/remote-world.mu:73 */
 function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): void {
   const { self, state } = x
-  state.chosen = x.wrote(3, quorate && self === min(members, '72:35'))
+  state.chosen = x.wrote(3, quorate && self === min(members, '74:35'))
   if (x.asked(4, state.chosen && !state.open)) {
     x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
   }
@@ -254,7 +261,7 @@ function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): v
   close(x)
 }
 
-/** spec/cluster/models/remote-world.mu:78 */
+/** spec/cluster/models/remote-world.mu:80 */
 function onOpened(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -266,7 +273,7 @@ function onOpened(x: AdopterWork): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:83 */
+/** spec/cluster/models/remote-world.mu:85 */
 function onListening(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -275,19 +282,24 @@ function onListening(x: AdopterWork): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:87 */
+/** spec/cluster/models/remote-world.mu:89 */
+function onReplaced(x: AdopterWork): void {
+  close(x)
+}
+
+/** spec/cluster/models/remote-world.mu:90 */
 function onGone(x: AdopterWork, { peer }: Gone): void {
   if (x.asked(9, peer === outpost)) {
     close(x)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:94 */
+/** spec/cluster/models/remote-world.mu:97 */
 function onPrepare(x: AdopterWork, { satellite, tenure: session, directive, notice }: Prepare): void {
   x.emit(Prepared$({ kind: 'Prepared', satellite, tenure: session, directive, notice, call: '' }))
 }
 
-/** spec/cluster/models/remote-world.mu:90 */
+/** spec/cluster/models/remote-world.mu:93 */
 function close(x: AdopterWork): void {
   const { state } = x
   if (x.asked(0, state.open)) {
@@ -303,16 +315,16 @@ const settingsOfAdopter: Settings<AdopterConfig> = {
 }
 
 const sitesOfAdopter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 91, column: 8, text: 'open' },
-  /* 1 */ { kind: 'assign', file, line: 92, column: 5, text: 'open := false', field: 'open' },
-  /* 2 */ { kind: 'assign', file, line: 70, column: 22, text: 'formed := ring', field: 'formed' },
-  /* 3 */ { kind: 'assign', file, line: 72, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
-  /* 4 */ { kind: 'if', file, line: 73, column: 8, text: 'chosen and not open' },
-  /* 5 */ { kind: 'when', file, line: 74, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
-  /* 6 */ { kind: 'assign', file, line: 80, column: 5, text: 'open := chosen', field: 'open' },
-  /* 7 */ { kind: 'if', file, line: 81, column: 8, text: 'chosen' },
-  /* 8 */ { kind: 'if', file, line: 85, column: 8, text: 'chosen' },
-  /* 9 */ { kind: 'if', file, line: 88, column: 8, text: 'peer == outpost' },
+  /* 0 */ { kind: 'if', file, line: 94, column: 8, text: 'open' },
+  /* 1 */ { kind: 'assign', file, line: 95, column: 5, text: 'open := false', field: 'open' },
+  /* 2 */ { kind: 'assign', file, line: 72, column: 22, text: 'formed := ring', field: 'formed' },
+  /* 3 */ { kind: 'assign', file, line: 74, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
+  /* 4 */ { kind: 'if', file, line: 75, column: 8, text: 'chosen and not open' },
+  /* 5 */ { kind: 'when', file, line: 76, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
+  /* 6 */ { kind: 'assign', file, line: 82, column: 5, text: 'open := chosen', field: 'open' },
+  /* 7 */ { kind: 'if', file, line: 83, column: 8, text: 'chosen' },
+  /* 8 */ { kind: 'if', file, line: 87, column: 8, text: 'chosen' },
+  /* 9 */ { kind: 'if', file, line: 91, column: 8, text: 'peer == outpost' },
 ]
 
 const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
@@ -326,21 +338,21 @@ const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
   draft: (before, write) => produce<AdopterState, Open<AdopterState>>(before, write),
 }
 
-/** spec/cluster/models/remote-world.mu:64 */
+/** spec/cluster/models/remote-world.mu:66 */
 export const Adopter: Machine<AdopterConfig, AdopterState, {
   hears: Regular | QuorumChanged | Gone | Prepare,
   emits: Unlinked | Linked | Prepared,
-  messages: Opened | Listening | Knock | Closed,
+  messages: Opened | Listening | Replaced | Knock | Closed,
 }> = {
   kind: 'machine',
   name: 'Adopter',
   module: 'cluster/models/remote-world',
-  hash: '0ff3b189c8260c18f8414bc7633499215f3bef5b3da4044909c9038b709d9664',
+  hash: 'b7995b47050117ce1236644bf28b0ad9512945215d9099ede1396f1962326239',
   config: settingsOfAdopter.fields,
   phases: [],
   state: rulesOfAdopter.state,
   timers: [],
-  receives: [OpenedShape, ListeningShape],
+  receives: [OpenedShape, ListeningShape, ReplacedShape],
   hears: [RegularShape, QuorumChangedShape, GoneShape, PrepareShape],
   sends: [KnockShape, ClosedShape],
   emits: [UnlinkedShape, LinkedShape, PreparedShape],
@@ -355,6 +367,8 @@ export const Adopter: Machine<AdopterConfig, AdopterState, {
 export interface OutpostConfig {
   readonly room: NodeId
   readonly members: SortedSet<NodeId>
+  /** Two partitions may have quorum, so a parent needs to be told that it has lost the satellite. */
+  readonly contested: boolean
 }
 
 export interface OutpostState {
@@ -408,13 +422,13 @@ function reactOfOutpost(name: string): Reaction<OutpostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:112 */
+/** spec/cluster/models/remote-world.mu:117 */
 function onStart(x: OutpostWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/remote-world.mu:113 */
+/** spec/cluster/models/remote-world.mu:118 */
 function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   const { config, state } = x
   state.welcomed = x.wrote(4, true)
@@ -422,63 +436,75 @@ function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:118 */
+/** spec/cluster/models/remote-world.mu:123 */
 function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
-  const { state } = x
+  const { config, state } = x
   // the satellite is unreachable, or has had a parent from a later ring
   if (!x.asked(5, state.welcomed && !state.isolated && ring.seq >= state.latest)) return x.refuse(5)
   state.latest = x.wrote(6, ring.seq)
-  state.parent = x.wrote(7, peer)
+  const former = state.parent
+  matched: {
+    if (former !== null) {
+      if (x.asked(7, former !== peer && config.contested)) {
+        x.send(Replaced$({ kind: 'Replaced' }), former)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  state.parent = x.wrote(8, peer)
   x.send(Opened$({ kind: 'Opened', ring }), peer)
   x.emit(Attached$({ kind: 'Attached', parent: peer, bond: Place$({ ring, index: 0, part: null }) }))
 }
 
-/** spec/cluster/models/remote-world.mu:126 */
+/** spec/cluster/models/remote-world.mu:132 */
 function onClosed(x: OutpostWork, peer: NodeId): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:127 */
+/** spec/cluster/models/remote-world.mu:133 */
 function onGoneOfOutpost(x: OutpostWork, { peer }: Gone): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:133 */
+/** spec/cluster/models/remote-world.mu:139 */
 function onSnap(x: OutpostWork): void {
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:134 */
+/** spec/cluster/models/remote-world.mu:140 */
 function onIsolate(x: OutpostWork): void {
   const { state } = x
-  state.isolated = x.wrote(8, true)
+  state.isolated = x.wrote(9, true)
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:143 */
+/** spec/cluster/models/remote-world.mu:149 */
 function onReconnect(x: OutpostWork): void {
   const { config, state } = x
-  if (!x.asked(9, state.isolated)) return x.refuse(9) // it is in reach
-  state.isolated = x.wrote(10, false)
+  if (!x.asked(10, state.isolated)) return x.refuse(10) // it is in reach
+  state.isolated = x.wrote(11, false)
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:148 */
+/** spec/cluster/models/remote-world.mu:154 */
 function onKillDaemon(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:149 */
+/** spec/cluster/models/remote-world.mu:155 */
 function onKill(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:150 */
+/** spec/cluster/models/remote-world.mu:156 */
 function onReleased(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:128 */
+/** spec/cluster/models/remote-world.mu:134 */
 function detach(x: OutpostWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(0, state.parent === peer)) return // the peer is not the current parent
@@ -486,7 +512,7 @@ function detach(x: OutpostWork, peer: NodeId): void {
   x.emit(Detached$({ kind: 'Detached' }))
 }
 
-/** spec/cluster/models/remote-world.mu:138 */
+/** spec/cluster/models/remote-world.mu:144 */
 function snap(x: OutpostWork): void {
   const { self, state } = x
   if (!x.asked(2, state.parent !== null)) return // it has no connection
@@ -494,7 +520,7 @@ function snap(x: OutpostWork): void {
   detach(x, state.parent ?? self)
 }
 
-/** spec/cluster/models/remote-world.mu:151 */
+/** spec/cluster/models/remote-world.mu:157 */
 function end(x: OutpostWork): void {
   const { state } = x
   if (!x.asked(3, state.welcomed)) return // the input is for an earlier incarnation
@@ -505,23 +531,27 @@ const settingsOfOutpost: Settings<OutpostConfig> = {
   fields: [
     { name: 'room', shape: { kind: 'node' }, optional: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
+    { name: 'contested', shape: { kind: 'bool' }, optional: true },
   ],
-  defaults: {},
+  defaults: {
+    contested: () => false,
+  },
   requires: [],
 }
 
 const sitesOfOutpost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 129, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 1 */ { kind: 'assign', file, line: 130, column: 5, text: 'parent := None', field: 'parent' },
-  /* 2 */ { kind: 'when', file, line: 139, column: 10, text: 'parent != None', reason: 'it has no connection' },
-  /* 3 */ { kind: 'when', file, line: 152, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 114, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 5 */ { kind: 'when', file, line: 119, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
-  /* 6 */ { kind: 'assign', file, line: 121, column: 5, text: 'latest := ring.seq', field: 'latest' },
-  /* 7 */ { kind: 'assign', file, line: 122, column: 5, text: 'parent := Some(peer)', field: 'parent' },
-  /* 8 */ { kind: 'assign', file, line: 135, column: 5, text: 'isolated := true', field: 'isolated' },
-  /* 9 */ { kind: 'when', file, line: 144, column: 10, text: 'isolated', reason: 'it is in reach' },
-  /* 10 */ { kind: 'assign', file, line: 145, column: 5, text: 'isolated := false', field: 'isolated' },
+  /* 0 */ { kind: 'when', file, line: 135, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 1 */ { kind: 'assign', file, line: 136, column: 5, text: 'parent := None', field: 'parent' },
+  /* 2 */ { kind: 'when', file, line: 145, column: 10, text: 'parent != None', reason: 'it has no connection' },
+  /* 3 */ { kind: 'when', file, line: 158, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 119, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 5 */ { kind: 'when', file, line: 124, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
+  /* 6 */ { kind: 'assign', file, line: 126, column: 5, text: 'latest := ring.seq', field: 'latest' },
+  /* 7 */ { kind: 'where', file, line: 127, column: 35, text: 'former != peer and config.contested' },
+  /* 8 */ { kind: 'assign', file, line: 128, column: 5, text: 'parent := Some(peer)', field: 'parent' },
+  /* 9 */ { kind: 'assign', file, line: 141, column: 5, text: 'isolated := true', field: 'isolated' },
+  /* 10 */ { kind: 'when', file, line: 150, column: 10, text: 'isolated', reason: 'it is in reach' },
+  /* 11 */ { kind: 'assign', file, line: 151, column: 5, text: 'isolated := false', field: 'isolated' },
 ]
 
 const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
@@ -536,23 +566,23 @@ const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
   draft: (before, write) => produce<OutpostState, Open<OutpostState>>(before, write),
 }
 
-/** spec/cluster/models/remote-world.mu:99 */
+/** spec/cluster/models/remote-world.mu:102 */
 export const Outpost: Machine<OutpostConfig, OutpostState, {
   hears: Gone | Snap | Isolate | Reconnect | Kill | Released,
   emits: Detached | Dark | Booted | Attached,
-  messages: Welcome | Knock | Closed | KillDaemon | Listening | Here | Opened,
+  messages: Welcome | Knock | Closed | KillDaemon | Listening | Here | Replaced | Opened,
 }> = {
   kind: 'machine',
   name: 'Outpost',
   module: 'cluster/models/remote-world',
-  hash: 'd9f1693f8c17a676de09e6597e5f04eaf5024aaa1b8be4be597f40d2b24b3506',
+  hash: '6f3efbc8f877b6ecaf5fdc32ff86d1c0f84c1085d23679b5087aefeb4e6d91e0',
   config: settingsOfOutpost.fields,
   phases: [],
   state: rulesOfOutpost.state,
   timers: [],
   receives: [WelcomeShape, KnockShape, ClosedShape, KillDaemonShape],
   hears: [GoneShape, SnapShape, IsolateShape, ReconnectShape, KillShape, ReleasedShape],
-  sends: [ListeningShape, HereShape, OpenedShape],
+  sends: [ListeningShape, HereShape, ReplacedShape, OpenedShape],
   emits: [DetachedShape, DarkShape, BootedShape, AttachedShape],
   sites: sitesOfOutpost,
   rules: rulesOfOutpost,
@@ -611,7 +641,7 @@ function reactOfOnSatellite(name: string): Reaction<OnSatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:169 */
+/** spec/cluster/models/remote-world.mu:175 */
 function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === outpost)) return x.refuse(0) // it is a member
@@ -621,15 +651,15 @@ function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:174 */
+/** spec/cluster/models/remote-world.mu:180 */
 function onActivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
   state.running = x.wrote(5, true)
-  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '177:5'))
+  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '183:5'))
 }
 
-/** spec/cluster/models/remote-world.mu:179 */
+/** spec/cluster/models/remote-world.mu:185 */
 function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === outpost)) {
@@ -637,7 +667,7 @@ function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:182 */
+/** spec/cluster/models/remote-world.mu:188 */
 function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   if (x.asked(9, machine === outpost)) {
@@ -645,7 +675,7 @@ function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:185 */
+/** spec/cluster/models/remote-world.mu:191 */
 function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(11, target === outpost)) {
@@ -653,7 +683,7 @@ function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/remote-world.mu:188 */
+/** spec/cluster/models/remote-world.mu:194 */
 function onTwice(x: OnSatelliteWork, node: NodeId): void {
   x.assert(13, 'oneAtATime', false)
 }
@@ -665,20 +695,20 @@ const settingsOfOnSatellite: Settings<OnSatelliteConfig> = {
 }
 
 const sitesOfOnSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 170, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 1 */ { kind: 'assert', file, line: 171, column: 25, text: 'job.task != taskStart or not running' },
-  /* 2 */ { kind: 'if', file, line: 172, column: 8, text: 'job.task == taskStop' },
-  /* 3 */ { kind: 'assign', file, line: 172, column: 31, text: 'stopped := true', field: 'stopped' },
-  /* 4 */ { kind: 'when', file, line: 175, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 5 */ { kind: 'assign', file, line: 176, column: 5, text: 'running := true', field: 'running' },
-  /* 6 */ { kind: 'assign', file, line: 177, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
-  /* 7 */ { kind: 'if', file, line: 180, column: 8, text: 'node == outpost' },
-  /* 8 */ { kind: 'assign', file, line: 180, column: 26, text: 'running := false', field: 'running' },
-  /* 9 */ { kind: 'if', file, line: 183, column: 8, text: 'machine == outpost' },
-  /* 10 */ { kind: 'assign', file, line: 183, column: 29, text: 'running := false', field: 'running' },
-  /* 11 */ { kind: 'if', file, line: 186, column: 8, text: 'target == outpost' },
-  /* 12 */ { kind: 'assign', file, line: 186, column: 28, text: 'shot := true', field: 'shot' },
-  /* 13 */ { kind: 'assert', file, line: 188, column: 53, text: 'false' },
+  /* 0 */ { kind: 'when', file, line: 176, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 1 */ { kind: 'assert', file, line: 177, column: 25, text: 'job.task != taskStart or not running' },
+  /* 2 */ { kind: 'if', file, line: 178, column: 8, text: 'job.task == taskStop' },
+  /* 3 */ { kind: 'assign', file, line: 178, column: 31, text: 'stopped := true', field: 'stopped' },
+  /* 4 */ { kind: 'when', file, line: 181, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 5 */ { kind: 'assign', file, line: 182, column: 5, text: 'running := true', field: 'running' },
+  /* 6 */ { kind: 'assign', file, line: 183, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
+  /* 7 */ { kind: 'if', file, line: 186, column: 8, text: 'node == outpost' },
+  /* 8 */ { kind: 'assign', file, line: 186, column: 26, text: 'running := false', field: 'running' },
+  /* 9 */ { kind: 'if', file, line: 189, column: 8, text: 'machine == outpost' },
+  /* 10 */ { kind: 'assign', file, line: 189, column: 29, text: 'running := false', field: 'running' },
+  /* 11 */ { kind: 'if', file, line: 192, column: 8, text: 'target == outpost' },
+  /* 12 */ { kind: 'assign', file, line: 192, column: 28, text: 'shot := true', field: 'shot' },
+  /* 13 */ { kind: 'assert', file, line: 194, column: 53, text: 'false' },
 ]
 
 const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
@@ -695,13 +725,13 @@ const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
 
 /**
  * Records the starts and stops of the satellite's resource, and whether a fence device was called for the satellite.
- * (spec/cluster/models/remote-world.mu:162)
+ * (spec/cluster/models/remote-world.mu:168)
  */
 export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
   kind: 'monitor',
   name: 'OnSatellite',
   module: 'cluster/models/remote-world',
-  hash: '3dbee6c123c679a3d5bbb5b69e108b01257223c67243e78848dfd6c1fdf0a52b',
+  hash: 'bd94afdf69af0477869d255b8dd48fc259c5bd3b17538abd6569be3b321a6dac',
   config: settingsOfOnSatellite.fields,
   phases: [],
   state: rulesOfOnSatellite.state,

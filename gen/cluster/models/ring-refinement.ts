@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'b4d9e11bf981300b7a3c6ef4656520a523d8dc9046559059c1d4d714223a355e',
+  hash: 'ca2ed76cf8539d40706ad0e17b31610f5a79e07eba230db9332fd6f6a0273bb1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '93f92bd35214511b8aac8e5808c86f2af1721ed55509c623fce35cff5010451d',
+  hash: '57e0fee54c5c8cc0c09ddd533d817200d1def995075c0946f29b797f6cf425b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -251,7 +251,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: '74aaf442f144377c0490249948a377aa1f17597b1733553ce9e5b03da76fa10d',
+  hash: '4d4d615eeeea0f3043b49e30e7bc284e6dac91ee6fc55d6a98fae75261e44dc5',
   config: settings.fields,
   phases: [],
   state: rules.state,

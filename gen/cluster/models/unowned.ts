@@ -157,7 +157,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'f94685cc9855f0a92083f11f31f237c01bb0436e759cff4c3ce5d8fe090d88c9',
+  hash: 'c6ee3ee9859b960748667847a156512f40b8332050cbe6c1ec2a641a7ccae57c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: 'ed82a0bb3a9896da387346b5cec36a25c4226260f2e4e7760cdaecf5ba0f4683',
+  hash: 'ada4b5226cd60e1ba6dfe388fd85f466c1112eda6032043cb29a5b43201d43de',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -363,7 +363,7 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   kind: 'machine',
   name: 'CfgClients',
   module: 'corosync/models/cfg',
-  hash: '061587a522dc8d556e71901d9cb08fd3d814d8d1895c7880a9c8da86ec842e3a',
+  hash: '9898e524802054a3381f62679fe9f251d485cc434a85fd675fa65b2bd3aacccb',
   config: settings.fields,
   phases: [],
   state: rules.state,

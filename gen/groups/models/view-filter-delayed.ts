@@ -142,7 +142,7 @@ const RingFormed$ = maker<RingFormed>('kind', 'ring', 'along', 'members', 'quora
 const QuorumFound$ = maker<QuorumFound>('kind', 'ring', 'members', 'quorate')
 const QuorumTold$ = maker<QuorumTold>('kind', 'ring', 'quorate')
 const Carry$ = maker<Carry>('kind', 'message')
-const Heard$ = maker<Heard>('kind', 'message', 'from')
+const Heard$ = maker<Heard>('kind', 'message', 'from', 'group')
 const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
@@ -323,7 +323,7 @@ export const Sequencer: Machine<SequencerConfig, SequencerState, {
   kind: 'machine',
   name: 'Sequencer',
   module: 'groups/models/view-filter-delayed',
-  hash: 'bb6bbf936fe74e8fd93b88d41e0c2e60f3e43df23602546e6b72b95674f0cf63',
+  hash: '6c7fa5a99046a17f1859e98e537868dddd4b8cc392a0bd368684676dde45b4c1',
   config: settingsOfSequencer.fields,
   phases: [],
   state: rulesOfSequencer.state,
@@ -401,7 +401,7 @@ export const Teller: Machine<TellerConfig, TellerState, {
   kind: 'machine',
   name: 'Teller',
   module: 'groups/models/view-filter-delayed',
-  hash: 'b942b1e634bf283579ce77c417b8f96e962d92ce0ad889b9b0e03813e1d20653',
+  hash: 'd9c8690ae38037094818b5eb9d22dca0e405f4373bc8821feb5ce56c2d797e2b',
   config: settingsOfTeller.fields,
   phases: [],
   state: rulesOfTeller.state,
@@ -463,7 +463,7 @@ function onCast(x: PortWork, { message }: Cast): void {
 
 /** spec/groups/models/view-filter-delayed.mu:94 */
 function onSequenced(x: PortWork, { message, from: from2 }: Sequenced): void {
-  x.emit(Heard$({ kind: 'Heard', message, from: from2 }))
+  x.emit(Heard$({ kind: 'Heard', message, from: from2, group: '' }))
 }
 
 /** spec/groups/models/view-filter-delayed.mu:95 */
@@ -509,7 +509,7 @@ export const Port: Machine<PortConfig, PortState, {
   kind: 'machine',
   name: 'Port',
   module: 'groups/models/view-filter-delayed',
-  hash: 'a52531122dc3f26a795488ad2bf4646dea1627f7c1e4a3e7caa57166b3228114',
+  hash: '52e00dd37c785b3960844fefa285ae6c7b6bcac4a117b65ec4236df06340d2c4',
   config: settingsOfPort.fields,
   phases: [],
   state: rulesOfPort.state,

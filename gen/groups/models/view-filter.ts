@@ -70,26 +70,27 @@ export type Greeting = Rec & { readonly ring: Ring | null; readonly highest: num
 export type Wire =
   | Rec & { readonly kind: 'Hello'; readonly ring: Ring | null; readonly highest: number }
   | Rec & { readonly kind: 'Group'; readonly message: GroupMessage }
+  | Rec & { readonly kind: 'Further'; readonly group: string; readonly message: GroupMessage }
 
-/** spec/groups/models/view-filter.mu:18 */
+/** spec/groups/models/view-filter.mu:21 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/groups/models/view-filter.mu:19 */
+/** spec/groups/models/view-filter.mu:22 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Wire }
 
-/** spec/groups/models/view-filter.mu:20 */
+/** spec/groups/models/view-filter.mu:23 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Wire; readonly from: NodeId }
 
 /**
  * Inputs from the environment: the process sends a message, or restarts.
- * (spec/groups/models/view-filter.mu:74)
+ * (spec/groups/models/view-filter.mu:80)
  */
 export type Say = Rec & { readonly kind: 'Say'; readonly body: string }
 
-/** spec/groups/models/view-filter.mu:75 */
+/** spec/groups/models/view-filter.mu:81 */
 export type Reset = Rec & { readonly kind: 'Reset' }
 
-/** Makes a process that left rejoin with its state. (spec/groups/models/view-filter.mu:84) */
+/** Makes a process that left rejoin with its state. (spec/groups/models/view-filter.mu:90) */
 export type Back = Rec & { readonly kind: 'Back' }
 
 export const GreetingShape: RecordShape = {
@@ -108,6 +109,10 @@ export const WireShape: EnumShape = {
       fields: [{ name: 'ring', shape: { kind: 'option', of: RingShape } }, { name: 'highest', shape: { kind: 'int' } }],
     },
     { name: 'Group', fields: [{ name: 'message', shape: GroupMessageShape }] },
+    {
+      name: 'Further',
+      fields: [{ name: 'group', shape: { kind: 'text' } }, { name: 'message', shape: GroupMessageShape }],
+    },
   ],
 }
 
@@ -146,15 +151,16 @@ export const BackShape: RecordShape = { kind: 'record', name: 'Back', tag: true,
 const Hello$ = maker<Wire>('kind', 'ring', 'highest')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Greeting$ = maker<Greeting>('ring', 'highest')
-const Heard$ = maker<Heard>('kind', 'message', 'from')
+const Heard$ = maker<Heard>('kind', 'message', 'from', 'group')
 const Group$ = maker<Wire>('kind', 'message')
+const Further$ = maker<Wire>('kind', 'group', 'message')
 const Ring$ = maker<Ring>('rep', 'seq')
 const CameAlong$ = maker<CameAlong>('kind', 'ring', 'members')
 const RingInstalled$ = maker<RingInstalled>('kind', 'ring', 'members')
 const Quorum$ = maker<Quorum>('kind', 'ring', 'quorate')
-const ToGroup$ = maker<ToGroup>('kind', 'body')
-const Restarted$ = maker<Restarted>('kind')
-const Returns$ = maker<Returns>('kind', 'known')
+const ToGroup$ = maker<ToGroup>('kind', 'body', 'group')
+const Restarted$ = maker<Restarted>('kind', 'group')
+const Returns$ = maker<Returns>('kind', 'known', 'group')
 const power$ = maker<Named>('kind')
 
 export interface RingsConfig {
@@ -212,7 +218,7 @@ function reactOfRings(name: string): Reaction<RingsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:42 */
+/** spec/groups/models/view-filter.mu:45 */
 function onInstalled(x: RingsWork, { members }: Installed): void {
   const { state } = x
   state.gathered = x.wrote(4, members)
@@ -223,7 +229,7 @@ function onInstalled(x: RingsWork, { members }: Installed): void {
   }))
 }
 
-/** spec/groups/models/view-filter.mu:48 */
+/** spec/groups/models/view-filter.mu:51 */
 function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Hello') {
@@ -232,23 +238,29 @@ function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
     if (x.asked(7, subset(state.gathered, keysOf(state.hellos)))) {
       install(x)
     }
-  } else {
+  } else if (payload.kind === 'Group') {
     const { message } = payload
-    x.emit(Heard$({ kind: 'Heard', message, from: peer }))
+    x.emit(Heard$({ kind: 'Heard', message, from: peer, group: '' }))
+  } else {
+    const { group, message: message2 } = payload
+    x.emit(Heard$({ kind: 'Heard', message: message2, from: peer, group }))
   }
 }
 
-/** spec/groups/models/view-filter.mu:70 */
-function onCast(x: RingsWork, { message }: Cast): void {
-  x.emit(Multicast$({ kind: 'Multicast', payload: Group$({ kind: 'Group', message }) }))
+/** spec/groups/models/view-filter.mu:74 */
+function onCast(x: RingsWork, { message, group }: Cast): void {
+  x.emit(Multicast$({
+    kind: 'Multicast',
+    payload: group === '' ? Group$({ kind: 'Group', message }) : Further$({ kind: 'Further', group, message }),
+  }))
 }
 
-/** spec/groups/models/view-filter.mu:58 */
+/** spec/groups/models/view-filter.mu:62 */
 function install(x: RingsWork): void {
   const { config, state } = x
   const ring = Ring$({
-    rep: min(state.gathered, '59:26'),
-    seq: int(1 + maxOf(valuesOf(state.hellos).items, h => h.highest, [], '59:50'), '59:46'),
+    rep: min(state.gathered, '63:26'),
+    seq: int(1 + maxOf(valuesOf(state.hellos).items, h => h.highest, [], '63:50'), '63:46'),
   })
   const along = setOf<NodeId>(
     pairs(state.hellos).filter(([n, h2]) => state.current !== null && same(h2.ring, state.current)).map(([n, h2]) => n),
@@ -274,14 +286,14 @@ const settingsOfRings: Settings<RingsConfig> = {
 }
 
 const sitesOfRings: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 61, column: 5, text: 'hellos := {}', field: 'hellos' },
-  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'highest := ring.seq', field: 'highest' },
-  /* 2 */ { kind: 'assign', file, line: 63, column: 5, text: 'current := Some(ring)', field: 'current' },
-  /* 3 */ { kind: 'assign', file, line: 66, column: 5, text: 'met := met or size(gathered) >= config.all', field: 'met' },
-  /* 4 */ { kind: 'assign', file, line: 43, column: 5, text: 'gathered := members', field: 'gathered' },
-  /* 5 */ { kind: 'assign', file, line: 44, column: 5, text: 'hellos := {}', field: 'hellos' },
-  /* 6 */ { kind: 'assign', file, line: 51, column: 9, text: 'hellos[peer] := Greeting(ring: ring, highest: seq)', field: 'hellos' },
-  /* 7 */ { kind: 'if', file, line: 52, column: 12, text: 'gathered subset keys(hellos)' },
+  /* 0 */ { kind: 'assign', file, line: 65, column: 5, text: 'hellos := {}', field: 'hellos' },
+  /* 1 */ { kind: 'assign', file, line: 66, column: 5, text: 'highest := ring.seq', field: 'highest' },
+  /* 2 */ { kind: 'assign', file, line: 67, column: 5, text: 'current := Some(ring)', field: 'current' },
+  /* 3 */ { kind: 'assign', file, line: 70, column: 5, text: 'met := met or size(gathered) >= config.all', field: 'met' },
+  /* 4 */ { kind: 'assign', file, line: 46, column: 5, text: 'gathered := members', field: 'gathered' },
+  /* 5 */ { kind: 'assign', file, line: 47, column: 5, text: 'hellos := {}', field: 'hellos' },
+  /* 6 */ { kind: 'assign', file, line: 54, column: 9, text: 'hellos[peer] := Greeting(ring: ring, highest: seq)', field: 'hellos' },
+  /* 7 */ { kind: 'if', file, line: 55, column: 12, text: 'gathered subset keys(hellos)' },
 ]
 
 const rulesOfRings: Rules<RingsConfig, RingsState> = {
@@ -299,7 +311,7 @@ const rulesOfRings: Rules<RingsConfig, RingsState> = {
 
 /**
  * A membership protocol of one exchange. For each installed view it produces a ring id, a transitional configuration, and a quorum
- * result based on the number of nodes. (spec/groups/models/view-filter.mu:24)
+ * result based on the number of nodes. (spec/groups/models/view-filter.mu:27)
  */
 export const Rings: Machine<RingsConfig, RingsState, {
   hears: Installed | Deliver | Cast,
@@ -309,7 +321,7 @@ export const Rings: Machine<RingsConfig, RingsState, {
   kind: 'machine',
   name: 'Rings',
   module: 'groups/models/view-filter',
-  hash: '67e259aab9dc17231663171576606b1e4a853952ed7478dcb89e7ddebc40ffd0',
+  hash: 'e85bb5d345adf499bcad25b1b61bd2e47fb9bc18f9ad15f9b395e5f2cfac55d9',
   config: settingsOfRings.fields,
   phases: [],
   state: rulesOfRings.state,
@@ -359,14 +371,14 @@ function reactOfSpeaker(name: string): Reaction<SpeakerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:79 */
+/** spec/groups/models/view-filter.mu:85 */
 function onSay(x: SpeakerWork, { body: body2 }: Say): void {
-  x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
+  x.emit(ToGroup$({ kind: 'ToGroup', body: body2, group: '' }))
 }
 
-/** spec/groups/models/view-filter.mu:80 */
+/** spec/groups/models/view-filter.mu:86 */
 function onReset(x: SpeakerWork): void {
-  x.emit(Restarted$({ kind: 'Restarted' }))
+  x.emit(Restarted$({ kind: 'Restarted', group: '' }))
 }
 
 const settingsOfSpeaker: Settings<SpeakerConfig> = {
@@ -384,7 +396,7 @@ const rulesOfSpeaker: Rules<SpeakerConfig, SpeakerState> = {
   draft: (before, write) => produce<SpeakerState, Open<SpeakerState>>(before, write),
 }
 
-/** The process above a filter. (spec/groups/models/view-filter.mu:78) */
+/** The process above a filter. (spec/groups/models/view-filter.mu:84) */
 export const Speaker: Machine<SpeakerConfig, SpeakerState, {
   hears: Say | Reset,
   emits: ToGroup | Restarted,
@@ -393,7 +405,7 @@ export const Speaker: Machine<SpeakerConfig, SpeakerState, {
   kind: 'machine',
   name: 'Speaker',
   module: 'groups/models/view-filter',
-  hash: '83cf626fa5d2735bcd6e84ac49e29712c93a1bd8a342b23b3d5e414c834a7a48',
+  hash: '2edd67d84b468392cd61d07d40900b75ceecf69bd0b7e36a3a36760177ad7e22',
   config: settingsOfSpeaker.fields,
   phases: [],
   state: rulesOfSpeaker.state,
@@ -451,13 +463,13 @@ function reactOfKeeper(name: string): Reaction<KeeperWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:91 */
+/** spec/groups/models/view-filter.mu:97 */
 function onGone(x: KeeperWork): void {
   const { state } = x
   state.out = x.wrote(0, true)
 }
 
-/** spec/groups/models/view-filter.mu:92 */
+/** spec/groups/models/view-filter.mu:98 */
 function onPublished(x: KeeperWork, { event }: Published): void {
   const { state } = x
   if (!x.asked(1, event.kind === 'Installs')) return x.refuse(1) // no view was installed
@@ -467,7 +479,7 @@ function onPublished(x: KeeperWork, { event }: Published): void {
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:96 */
+/** spec/groups/models/view-filter.mu:102 */
 function onBack(x: KeeperWork): void {
   const { state } = x
   if (!x.asked(3, state.out)) return x.refuse(3) // it is there
@@ -475,16 +487,16 @@ function onBack(x: KeeperWork): void {
   const view = state.kept
   if (view !== null) {
     state.out = x.wrote(5, false)
-    x.emit(Returns$({ kind: 'Returns', known: view }))
+    x.emit(Returns$({ kind: 'Returns', known: view, group: '' }))
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:102 */
+/** spec/groups/models/view-filter.mu:108 */
 function onResetOfKeeper(x: KeeperWork): void {
   const { state } = x
   state.kept = x.wrote(6, null)
   state.out = x.wrote(7, false)
-  x.emit(Restarted$({ kind: 'Restarted' }))
+  x.emit(Restarted$({ kind: 'Restarted', group: '' }))
 }
 
 const settingsOfKeeper: Settings<KeeperConfig> = {
@@ -494,14 +506,14 @@ const settingsOfKeeper: Settings<KeeperConfig> = {
 }
 
 const sitesOfKeeper: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 91, column: 13, text: 'out := true', field: 'out' },
-  /* 1 */ { kind: 'when', file, line: 93, column: 10, text: 'event is Installs(view)', reason: 'no view was installed' },
-  /* 2 */ { kind: 'assign', file, line: 94, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
-  /* 3 */ { kind: 'when', file, line: 97, column: 10, text: 'out', reason: 'it is there' },
-  /* 4 */ { kind: 'when', file, line: 98, column: 10, text: 'kept is Some(view)', reason: 'the process has no state' },
-  /* 5 */ { kind: 'assign', file, line: 99, column: 5, text: 'out := false', field: 'out' },
-  /* 6 */ { kind: 'assign', file, line: 103, column: 5, text: 'kept := None', field: 'kept' },
-  /* 7 */ { kind: 'assign', file, line: 104, column: 5, text: 'out := false', field: 'out' },
+  /* 0 */ { kind: 'assign', file, line: 97, column: 13, text: 'out := true', field: 'out' },
+  /* 1 */ { kind: 'when', file, line: 99, column: 10, text: 'event is Installs(view)', reason: 'no view was installed' },
+  /* 2 */ { kind: 'assign', file, line: 100, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
+  /* 3 */ { kind: 'when', file, line: 103, column: 10, text: 'out', reason: 'it is there' },
+  /* 4 */ { kind: 'when', file, line: 104, column: 10, text: 'kept is Some(view)', reason: 'the process has no state' },
+  /* 5 */ { kind: 'assign', file, line: 105, column: 5, text: 'out := false', field: 'out' },
+  /* 6 */ { kind: 'assign', file, line: 109, column: 5, text: 'kept := None', field: 'kept' },
+  /* 7 */ { kind: 'assign', file, line: 110, column: 5, text: 'out := false', field: 'out' },
 ]
 
 const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
@@ -514,7 +526,7 @@ const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
   draft: (before, write) => produce<KeeperState, Open<KeeperState>>(before, write),
 }
 
-/** spec/groups/models/view-filter.mu:86 */
+/** spec/groups/models/view-filter.mu:92 */
 export const Keeper: Machine<KeeperConfig, KeeperState, {
   hears: Gone | Published | Back | Reset,
   emits: Returns | Restarted,
@@ -523,7 +535,7 @@ export const Keeper: Machine<KeeperConfig, KeeperState, {
   kind: 'machine',
   name: 'Keeper',
   module: 'groups/models/view-filter',
-  hash: '420fc8621b19e7c3fa32eb9cd48fbcfdd69313e44de60a5afa5e35fb7c2a3f53',
+  hash: 'f53df579f21454cfec8d266544b8beb16354cce301f363f6cfe6d8ad3ab0cced',
   config: settingsOfKeeper.fields,
   phases: [],
   state: rulesOfKeeper.state,
@@ -576,18 +588,18 @@ function reactOfSurvivor(name: string): Reaction<SurvivorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:114 */
+/** spec/groups/models/view-filter.mu:120 */
 function onStart(x: SurvivorWork): void {
   const { state } = x
   const view = state.kept
   if (view === null) {
-    x.emit(Restarted$({ kind: 'Restarted' }))
+    x.emit(Restarted$({ kind: 'Restarted', group: '' }))
   } else {
-    x.emit(Returns$({ kind: 'Returns', known: view }))
+    x.emit(Returns$({ kind: 'Returns', known: view, group: '' }))
   }
 }
 
-/** spec/groups/models/view-filter.mu:120 */
+/** spec/groups/models/view-filter.mu:126 */
 function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   const { state } = x
   if (!x.asked(0, event.kind === 'Installs')) return x.refuse(0) // no view was installed
@@ -597,11 +609,11 @@ function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:124 */
+/** spec/groups/models/view-filter.mu:130 */
 function onResetOfSurvivor(x: SurvivorWork): void {
   const { state } = x
   state.kept = x.wrote(2, null)
-  x.emit(Restarted$({ kind: 'Restarted' }))
+  x.emit(Restarted$({ kind: 'Restarted', group: '' }))
 }
 
 const settingsOfSurvivor: Settings<SurvivorConfig> = {
@@ -611,9 +623,9 @@ const settingsOfSurvivor: Settings<SurvivorConfig> = {
 }
 
 const sitesOfSurvivor: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 121, column: 10, text: 'event is Installs(view)', reason: 'no view was installed' },
-  /* 1 */ { kind: 'assign', file, line: 122, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
-  /* 2 */ { kind: 'assign', file, line: 125, column: 5, text: 'kept := None', field: 'kept' },
+  /* 0 */ { kind: 'when', file, line: 127, column: 10, text: 'event is Installs(view)', reason: 'no view was installed' },
+  /* 1 */ { kind: 'assign', file, line: 128, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
+  /* 2 */ { kind: 'assign', file, line: 131, column: 5, text: 'kept := None', field: 'kept' },
 ]
 
 const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
@@ -627,7 +639,7 @@ const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
 
 /**
  * A process that survives a crash of its node, and rejoins with its state when the node restarts.
- * (spec/groups/models/view-filter.mu:110)
+ * (spec/groups/models/view-filter.mu:116)
  */
 export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   hears: Published | Reset,
@@ -637,7 +649,7 @@ export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   kind: 'machine',
   name: 'Survivor',
   module: 'groups/models/view-filter',
-  hash: '80fac6463c40ed3b1c0e3702be9221745ce3085c318dd8d43032f2cd2667de33',
+  hash: 'fc5f9dc94a7129d5f70dc8d50fc47ff08c58c41f2552b14f14273ba85ff70c89',
   config: settingsOfSurvivor.fields,
   phases: [],
   state: rulesOfSurvivor.state,
@@ -694,7 +706,7 @@ function reactOfPowerSwitch(name: string): Reaction<PowerSwitchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:298 */
+/** spec/groups/models/view-filter.mu:309 */
 function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): void {
   if (event.kind === 'Evicts') {
     x.arm(power, 1000)
@@ -703,9 +715,9 @@ function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): voi
   }
 }
 
-/** spec/groups/models/view-filter.mu:304 */
+/** spec/groups/models/view-filter.mu:315 */
 function onPower(x: PowerSwitchWork): void {
-  x.emit(Restarted$({ kind: 'Restarted' }))
+  x.emit(Restarted$({ kind: 'Restarted', group: '' }))
 }
 
 const settingsOfPowerSwitch: Settings<PowerSwitchConfig> = {
@@ -723,7 +735,7 @@ const rulesOfPowerSwitch: Rules<PowerSwitchConfig, PowerSwitchState> = {
   draft: (before, write) => produce<PowerSwitchState, Open<PowerSwitchState>>(before, write),
 }
 
-/** Restarts an evicted process, as a power switch would. (spec/groups/models/view-filter.mu:296) */
+/** Restarts an evicted process, as a power switch would. (spec/groups/models/view-filter.mu:307) */
 export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   hears: Published,
   emits: Restarted,
@@ -732,7 +744,7 @@ export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   kind: 'machine',
   name: 'PowerSwitch',
   module: 'groups/models/view-filter',
-  hash: 'b8a5eba816d50e3b94f712a958ee416ebe6c0d6b09490fa473fb804e73980240',
+  hash: 'c661a4b521d64641f0cb962dcd7cd29be274d14d8ba795aecd414748e61ec794',
   config: settingsOfPowerSwitch.fields,
   phases: [],
   state: rulesOfPowerSwitch.state,

@@ -63,7 +63,7 @@ export const SpeakShape: RecordShape = { kind: 'record', name: 'Speak', tag: tru
 
 export const ResumeShape: RecordShape = { kind: 'record', name: 'Resume', tag: true, fields: [] }
 
-const ViewJoin$ = maker<ViewJoin>('kind', 'client', 'group', 'view')
+const ViewJoin$ = maker<ViewJoin>('kind', 'client', 'group', 'view', 'opens')
 const ViewLeave$ = maker<ViewLeave>('kind', 'client')
 const ViewFinalize$ = maker<ViewFinalize>('kind', 'client')
 const ViewSend$ = maker<ViewSend>('kind', 'client', 'body', 'size')
@@ -110,13 +110,13 @@ function react(name: string): Reaction<AttendantWork> {
 
 /** spec/groups/models/views.mu:24 */
 function onCome(x: AttendantWork): void {
-  x.emit(ViewJoin$({ kind: 'ViewJoin', client: 1, group: 'g', view: null }))
+  x.emit(ViewJoin$({ kind: 'ViewJoin', client: 1, group: 'g', view: null, opens: false }))
 }
 
 /** spec/groups/models/views.mu:25 */
 function onResume(x: AttendantWork): void {
   const { state } = x
-  x.emit(ViewJoin$({ kind: 'ViewJoin', client: 1, group: 'g', view: state.known }))
+  x.emit(ViewJoin$({ kind: 'ViewJoin', client: 1, group: 'g', view: state.known, opens: false }))
 }
 
 /** spec/groups/models/views.mu:26 */
@@ -176,7 +176,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'groups/models/views',
-  hash: 'ad6065fde30097d818717f79d9ccdbae64214b28392e0a18fc11e53974c0d06e',
+  hash: 'f81cc8a3efdfb3281a6ae902a653b62c32a2bafcb082fe4d5c374f2bb5da6115',
   config: settings.fields,
   phases: [],
   state: rules.state,

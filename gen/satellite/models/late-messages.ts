@@ -140,7 +140,7 @@ export const OldSessions: Machine<OldSessionsConfig, OldSessionsState, {
   kind: 'machine',
   name: 'OldSessions',
   module: 'satellite/models/late-messages',
-  hash: '4328ee7228cd32f8d5b8726ce4839225045e5559a82f1708269f1f66c4b78020',
+  hash: '07da84753fed4007f705a471dfdae829ae91ca93e7681b8d567839e4a54fdd63',
   config: settings.fields,
   phases: [],
   state: rules.state,

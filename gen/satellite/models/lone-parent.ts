@@ -100,7 +100,7 @@ export const UsefulRetries: Machine<UsefulRetriesConfig, UsefulRetriesState> = {
   kind: 'monitor',
   name: 'UsefulRetries',
   module: 'satellite/models/lone-parent',
-  hash: '40fc76a30a03cc7226f512023fcf2c0f323f00b73490db60717d402c57b30edf',
+  hash: '8e7206d7a0302eb2a78a80cad0c4ae67929f10417f12a8e49dcb720187302bd5',
   config: settings.fields,
   phases: [],
   state: rules.state,

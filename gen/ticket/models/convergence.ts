@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '1793b9e41cc3c1c98f7d56c26ada6e4878f656c4affde03a0b27310e9c5bd808',
+  hash: '165e0083a0781cc16454a64bc737fc50996786502426d4ade03c1195a7d05062',
   config: settings.fields,
   phases: [],
   state: rules.state,

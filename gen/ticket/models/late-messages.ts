@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '38c5c67d97a276b8e90d0c66c52f16bdf34e78f6cc9778efa007e8f325765c69',
+  hash: '369878590a6e919bb5944ec8fd274b4b93c3f0724c20660b93a35af8a9019e07',
   config: settings.fields,
   phases: [],
   state: rules.state,

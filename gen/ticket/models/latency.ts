@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'ffb9a2127ec529d91dd74482a10159e6feed52ec03ce3ee25c02f1e0b64569c1',
+  hash: '510629de7753e9c83efb71fc9771877780cf51574d3f953f57c1fab6c5d4e805',
   config: settings.fields,
   phases: [],
   state: rules.state,

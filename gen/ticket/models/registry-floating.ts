@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '25aee2f21d45d69e41e649e90183c19bd3dca0cb5ce8db73020255f5c7f0f1d5',
+  hash: '8cb4b3fd07b6256599044c381d6d491c03d2ee55f324fc0496dbe77758d3556a',
   config: settings.fields,
   phases: [],
   state: rules.state,

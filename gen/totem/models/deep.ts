@@ -119,7 +119,7 @@ export const FreeTalker: Machine<FreeTalkerConfig, FreeTalkerState, {
   kind: 'machine',
   name: 'FreeTalker',
   module: 'totem/models/deep',
-  hash: '6815cbb9a4c03b406526ffa80face0f572ab606fd31098898629d66732ade4d4',
+  hash: '103945c07636d4631f29ef3c7905a9296d5352b0e6773e62709d98b354f99a95',
   config: settings.fields,
   phases: [],
   state: rules.state,

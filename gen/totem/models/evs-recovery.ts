@@ -144,7 +144,7 @@ export const Resender: Machine<ResenderConfig, ResenderState, {
   kind: 'machine',
   name: 'Resender',
   module: 'totem/models/evs-recovery',
-  hash: '4b327231b6b151dc7a0fea955deaf94ab9a679924d8d18023fce304d9472fc0d',
+  hash: 'c8722b5bd67acb200e8cff02a0e2b201c2c47519262c2284d7fc12e36a0cb15e',
   config: settings.fields,
   phases: [],
   state: rules.state,

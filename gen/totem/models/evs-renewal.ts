@@ -96,7 +96,7 @@ export const Flooder: Machine<FlooderConfig, FlooderState, { hears: Flood, emits
   kind: 'machine',
   name: 'Flooder',
   module: 'totem/models/evs-renewal',
-  hash: '640a9417013b04227d7448471c500a9885591bf8eb509c154e0ba883ff0bf5bc',
+  hash: '9fd2063a3f9e34bd8dc3f1c5cc2a83b1686a9c3c2054535a6f6ab302e1ac5061',
   config: settings.fields,
   phases: [],
   state: rules.state,

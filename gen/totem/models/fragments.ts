@@ -160,7 +160,7 @@ export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   kind: 'machine',
   name: 'Correspondent',
   module: 'totem/models/fragments',
-  hash: '41c38cbd4a7d1dc0978d26cb87d84944298ff36e0f5c5726bb6d7cc090ce8d1d',
+  hash: '5d0fc927634ef06769493219dd4d44cfa92b5131d26a82c28722d140567f142e',
   config: settings.fields,
   phases: [],
   state: rules.state,

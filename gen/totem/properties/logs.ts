@@ -933,7 +933,7 @@ export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'totem/properties/logs',
-  hash: 'fba79ea567dcc32937399e69a0fa0211c0bc4f79928e65d0817fab6fa28c927d',
+  hash: 'bed61208cbd1809588d2ed23a9dd10e6db15a53e250913bd01406ee5304a54a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -745,7 +745,7 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'totem/properties/wire',
-  hash: '7579af0919d839a65b15adc65de20e532fde53ee8f86dc65500fc02a9ded8ee6',
+  hash: '39d6184f21bc1e0d6820d857d96b3f7def1097b9b6044307f3c2a1bad32bb010',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -429,7 +429,7 @@ export const VoteBench: Machine<VoteBenchConfig, VoteBenchState, {
   kind: 'machine',
   name: 'VoteBench',
   module: 'votequorum/models/bench',
-  hash: '13453bba4dda2184569918069240a89993019d324a06136ddb172a33ad3a2973',
+  hash: '2db7ebbd3f477fa9a953b24ef7be01615c2ecb2ba8426c15e941fe5e73b0126a',
   config: settings.fields,
   phases: [],
   state: rules.state,

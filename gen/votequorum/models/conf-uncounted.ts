@@ -101,7 +101,7 @@ export const Uncounted: Machine<UncountedConfig, UncountedState, { hears: Regula
   kind: 'machine',
   name: 'Uncounted',
   module: 'votequorum/models/conf-uncounted',
-  hash: '26f26747abeda3a99a52d834504f47b18ba507f16190f6fcea33aef51ed63f2a',
+  hash: 'e1a6fadf7f43b436bf0f2a46beb8f1b04a7978c7d38461ac9b06ae2a7d0f437c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -130,7 +130,7 @@ export const Formed: Machine<FormedConfig, FormedState> = {
   kind: 'monitor',
   name: 'Formed',
   module: 'votequorum/models/conf',
-  hash: 'bc2284fa94f8100f757dcc6351c8973bf050012ef4c5f652f832324916e7a7bd',
+  hash: 'e2621f52b27b57bd2c20061ce0aeeb4deba65b7f66b1a089852d22d055632f8d',
   config: settings.fields,
   phases: [],
   state: rules.state,

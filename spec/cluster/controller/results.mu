@@ -3,6 +3,7 @@
 /// A node multicasts the results of its own operations. Every member records a delivered result in its replica, finishes the matching
 /// step, and aborts the transition if the result was not expected.
 
+use groups/view-filter-messages: NodesDown
 use policy/ocf: taskMigrateFrom, taskPromote
 use cluster/outcomes: Job, AgentResult, isNewFailure, isProbe, lastAction, outcomesOf, mustRecord, sameResource,
   withUnfencedMark, withOutdatedParameters, failed
@@ -79,7 +80,9 @@ part of Controller {
     when node in keys(replica.cluster.hosts) else "the node is not in the CIB"
     let h = replica.cluster.hosts[node]
     let alive = node in online()
+    reconsiderSatellites(node)
     replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
+    if not alive { emit NodesDown(nodes: { node }) }
     roles := roles - { node }
     unlock({ name for name, lock in locks where lock.node == node })
     commandSatellite(h, Dismiss)

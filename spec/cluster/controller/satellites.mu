@@ -4,15 +4,17 @@
 /// `cluster/remote-nodes` manages their sessions. This part records their state in the replica, passes commands to them, and suspends
 /// transitions while their state is not settled.
 
+use totem/types: RenewRing
 use policy/unpack/options: optionsOf
 use policy/values: durationValue
 use cluster/fencer: Reappeared
 use cluster/outcomes: withTransientValue
-use cluster/versions: gateProtocol
+use cluster/planner/rivals: rivalsIn
+use cluster/versions: gateProtocol, rivalsProtocol
 use cluster/peers: asLost, isClean, isOnline, asOnline
 use cluster/remote-messages: Directive
 use cluster/steps: hostOf
-use cluster/messages: SatellitesExpected, CommandSatellite, RemoteFound, RemoteLost, RemoteResult,
+use cluster/messages: SatellitesExpected, CommandSatellite, GraceRenewed, RemoteFound, RemoteLost, RemoteResult,
   RemoteShutdownRequested, RemotesSeen, Proceed, satellitesOf
 
 part of Controller {
@@ -35,6 +37,19 @@ part of Controller {
       wait: max(0, durationValue(settings(), "satellite-grace", 20_000)) * 1ms,
       redefined: redefined
     )
+  }
+
+  /// A ring node is about to count as fenced. If it was a rival (see `cluster/planner/rivals`), the missing satellites may have followed
+  /// it. They accept a parent from a later ring at once, whereas they notice the silence of theirs only after a while.
+  routine reconsiderSatellites(node: Node) {
+    when remotes != {} and ringProtocol >= rivalsProtocol else "the cluster has no satellites"
+    let cluster = replica.cluster
+    when node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]]) else "it was no rival"
+    let missing = { n for h, n in remotes where not isClean(cluster.cib.nodes[h]) } - online() - keys(fencing)
+    when missing != {} else "no satellite waits for its fencing"
+    awaitingSatellites := true
+    emit GraceRenewed(satellites: missing)
+    if self == min(members) { emit RenewRing }
   }
 
   /// Sends a command to a host if it is a satellite.

@@ -16,6 +16,7 @@ use cluster/migration: migratable
 use policy/unpack/options: usesUnfencing
 use cluster/rejoining: ResetUnproven, withProbeFirst, asSurvivor, doubtfulSurvivors, fencedSurvivors
 use cluster/versions: unfencingProtocol
+use groups/view-filter-messages: NodesDown
 use cluster/peers: absenceOf, isClean, fromAbsences, asShutDown, asFenced, asOnline
 use cluster/messages: SequenceNumber, Replica, MemberStatus, Announce, Synchronized, Serving, Execute,
   SatellitesSupported, StateSetAside, satellitesOf, ringNodesOf
@@ -170,6 +171,8 @@ part of Controller {
         )
       }
     }
+    let down = { n for n, h in replica.cluster.hosts - members where isClean(cib.nodes[h]) }
+    if down != {} { emit NodesDown(nodes: down) }
     asOf := seen
     doubted := doubts
     rememberDoubts(memory, cib, doubts, members)

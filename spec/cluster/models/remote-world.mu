@@ -55,6 +55,8 @@ message Opened(ring: Ring)
 /// The satellite has started, or has seen its connection break.
 message Listening
 message Closed
+/// The satellite has accepted another parent.
+message Replaced
 
 /// Faults at the satellite. `Snap`: its connection breaks. `Isolate`: it also stays unreachable. `Reconnect`: it is reachable again.
 signal Snap
@@ -84,6 +86,7 @@ machine Adopter {
     close()
     if chosen { send Knock(ring: formed) to outpost }
   }
+  on Replaced { close() }
   on Gone(peer) {
     if peer == outpost { close() }
   }
@@ -100,6 +103,8 @@ machine Outpost {
   config {
     room: Node
     members: set<Node>
+    /// Two partitions may have quorum, so a parent needs to be told that it has lost the satellite.
+    contested: bool = false
   }
   durable {
     latest: int = 0
@@ -119,6 +124,7 @@ machine Outpost {
     when welcomed and not isolated and ring.seq >= latest
       else "the satellite is unreachable, or has had a parent from a later ring"
     latest := ring.seq
+    if parent is Some(former) and former != peer and config.contested { send Replaced to former }
     parent := Some(peer)
     send Opened(ring) to peer
     emit Attached(parent: peer, epoch: SequenceNumber(ring: ring, index: 0, part: None))

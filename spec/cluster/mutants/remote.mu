@@ -4,6 +4,8 @@ use cluster/controller: Controller
 use cluster/fencer: Fencer
 use cluster/remote-executor: RemoteExecutor
 use cluster/models/remote-fencing: RemoteFencedAcrossRings, RemoteFencedAgain, RemoteFencedOnce
+use cluster/models/remote-recovery: RemoteSettles
+use cluster/models/remote-splits: RemotePairSplits
 use cluster/remote-nodes: RemoteNodes
 use cluster/models/remote: RemoteFormerParent, RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned,
   RemoteReturnsAfterOrder, RemoteUnrelated
@@ -78,4 +80,28 @@ mutant GrantsSecondGrace of RemoteNodes on RemoteFencedAgain {
 mutant ObeysEarlierSession of RemoteExecutor on RemoteFormerParent {
   change `sessionValid and currentParent == Some(peer) and session == Some(theirs)` to `true`
   caught by startedOnce
+}
+
+/// Each half of a pair fences the satellite that follows the other half.
+mutant RemoteFencedWithRival of Controller on RemotePairSplits {
+  change `if input.protocol >= rivalsProtocol { fencingRivalsFirst(steps, input.cluster) }` to ``
+  caught by untouched
+}
+
+/// The grace period passes while the winner fences the satellite's parent, and the satellite gets no other.
+mutant RemoteGraceSpentOnRival of Controller on RemotePairSplits {
+  change `when missing != {} else "no satellite waits for its fencing"` to `when false`
+  caught by untouched
+}
+
+/// The agent on a satellite never learns that its restart was abandoned.
+mutant RemoteNeverSettles of RemoteExecutor on RemoteSettles {
+  change `emit SettlingOrdered(job, notice)` to ``
+  caught by keptOrTakenBack
+}
+
+/// A new session forgets the restarts that were promised in the last one.
+mutant RemoteForgetsPromises of RemoteExecutor on RemoteSettles {
+  change `if promisedStops != {} {` to `if false {`
+  caught by keptOrTakenBack
 }

@@ -13,7 +13,10 @@ use groups/properties: Synchrony, Lineages, StampOrder, SameVerdict, Outstanding
 
 /// The payloads of the abstract membership: each node's previous ring, and the filters' own messages.
 type Greeting = { ring: Ring?, highest: int }
-type Wire = Hello(ring: Ring?, highest: int) | Group(message: GroupMessage)
+type Wire =
+  | Hello(ring: Ring?, highest: int)
+  | Group(message: GroupMessage)
+  | Further(group: text, message: GroupMessage)
 
 signal Installed(ring: Ring, members: set<Node>)
 signal Multicast(payload: Wire)
@@ -52,6 +55,7 @@ machine Rings {
         if gathered subset keys(hellos) { install() }
       }
       Group(message) => emit FilterDeliver(message, from: peer)
+      Further(group, message) => emit FilterDeliver(message, from: peer, group)
     }
   }
 
@@ -67,7 +71,9 @@ machine Rings {
     emit Quorum(ring, quorate: met and size(gathered) >= config.enough)
   }
 
-  on FilterSend(message) { emit Multicast(payload: Group(message)) }
+  on FilterSend(message, group) {
+    emit Multicast(payload: if group == "" then Group(message) else Further(group, message))
+  }
 }
 
 /// Inputs from the environment: the process sends a message, or restarts.
@@ -213,7 +219,7 @@ model Views3Survivors of Views3 {
         and n.incarnation == 3
         and n.view != None
         and not comesNew(n)
-  expect holds, distinct 5_453
+  expect holds, distinct 5_451
 }
 /// Both nodes crash. Processes that rejoin with the same view may still have missed different messages.
 model Views2Survivors of Views3Survivors {
@@ -225,6 +231,11 @@ model Views2Survivors of Views3Survivors {
   sometimes evicts: exists n in nodes: n.phase == Blocked and n.reason == SeveralDirty and healed
   sometimes goesOn: exists n in nodes: n.standing == Active and n.company == { n.id } and n.phase == Blocked
   expect holds, distinct 332
+}
+/// Whether the node's process keeps its state beside a view of another lineage.
+fn isSuperseded(n: ViewFilter): bool = match n.filters[""].stage {
+  Running(_, _, superseded) => n.id in superseded
+  _ => false
 }
 fn comesNew(n: ViewFilter): bool = match n.view {
   None => true
@@ -268,7 +279,7 @@ model Views4Named of Views4 {
     (exists n in nodes: n.standing == Evicted)
       and healed
       and exists n in nodes: size(n.members) == 4 and n.phase == Stable
-  expect holds, distinct 1_285
+  expect holds, distinct 1_183
 }
 
 /// Each of two nodes has quorum alone. The one whose fencing succeeds continues.
@@ -317,7 +328,7 @@ model Views3Live {
   }
   always eventually together:
     (forall n in nodes: n.up and n.phase == Stable and n.standing == Active and size(n.members) == 3)
-      or exists n in alive: n.phase == Blocked and (n.reason == SeveralDirty or n.reason == Behind)
+      or exists n in alive: n.phase == Blocked and (n.reason == SeveralDirty or n.reason == Behind) or isSuperseded(n)
   fair weak restarts, heal, timers
-  expect holds, distinct 1_497
+  expect holds, distinct 1_479
 }

@@ -4,6 +4,7 @@ use groups/view-filter: ViewFilter
 use groups/views: Views
 use groups/models/view-filter: Views2Of3, Views3, Views3Crashes, Views2Survivors, Views3Leave, Views3Says, Views4,
   Views4Twice, Pair
+use groups/models/view-filter-operations: Views3EmptyFirst, Views3Opened, PairFences
 use groups/models/views: Viewed2Says
 use groups/models/view-filter-delayed: Late2, Late2Leaves, Late2Resets, Late2Says
 
@@ -15,26 +16,25 @@ mutant IdIsEnough of ViewFilter on Views4 {
 
 /// Only the last ring is considered, so different parts that were blocked together become one part.
 mutant LastRingIsEnough of ViewFilter on Views4Twice {
-  change `company := company & (along + { self })` to `company := along`
+  change `f.company & (along + { self })` to `along`
   caught by oneOrigin
 }
 
 /// The verdict does not wait for all reports.
 mutant DecidesEarly of ViewFilter on Views3 {
-  change `when members subset keys(reports) else "some members have not reported"` to ``
+  change `when members subset keys(x.reports) else "some members have not reported"` to ``
   caught by advances
 }
 
 /// Reports outlive the ring that they are about.
 mutant KeepsReports of ViewFilter on Late2 {
-  change `become Exchanging
-    reports := {}` to `become Exchanging`
+  change `filters[group].exchange := Exchange(at: filters[group].exchange.at, named: named)` to ``
   caught by joinedClean
 }
 
 /// A report of an exchange that is over counts in the next one.
 mutant TakesOldReports of ViewFilter on Late2Says {
-  change `when r.at == at else "the message belongs to another exchange"` to ``
+  change `when r.at == filters[group].exchange.at else "the message belongs to another exchange"` to ``
   caught by primary
 }
 
@@ -46,8 +46,7 @@ mutant InstallsAtOnce of ViewFilter on Late2Resets {
 
 /// Messages of the last generation are still taken while the next one is agreed on.
 mutant TakesOldMessages of ViewFilter on Late2Says {
-  change `when phase == Stable and standing == Active else "no view is open"` to `when standing == Active else
-    "no view is open"`
+  change `when isInView(f) else` to `when f.standing == Active else`
   caught by receivesWhenOpen
 }
 
@@ -59,45 +58,43 @@ mutant DoesNotWaitForQuorum of ViewFilter on Views3 {
 
 /// A restarted process is mistaken for its previous incarnation.
 mutant IgnoresIncarnation of ViewFilter on Late2Resets {
-  change `if get(coming.members, self) == Some(incarnation) {` to `if self in keys(coming.members) {`
+  change `if get(coming.members, self) == Some(f.incarnation) {` to `if self in keys(coming.members) {`
   caught by itself
 }
 
 /// A process that left rejoins as clean, although it still has its state.
 mutant LeavingCleans of ViewFilter on Views3Leave {
-  change `when standing == Left else "only a process that left can rejoin"
-    standing := Active` to `when standing == Left else "only a process that left can rejoin"
-    standing := Clean`
+  change `standing: Active, view: own` to `standing: Clean, view: own`
   caught by joinedClean
 }
 
 /// Two processes that rejoin with the same view form one part, although they may have missed different messages.
 mutant ReturnsInCompany of ViewFilter on Views2Survivors {
-  change `company := { self }` to `company := {}`
+  change `company: { self }` to `company: {}`
   caught by oneOrigin
 }
 
 /// Generations come from each node's own clock.
 mutant WallClock of ViewFilter on Views3 {
-  change `return most + 1` to `return incarnation`
+  change `return most + 1` to `return max([r.incarnation for r in values(x.reports)])`
   caught by rises
 }
 
 /// After an even split, both halves are evicted.
 mutant BothEvict of ViewFilter on Views4 {
-  change `None => Waits(if size(parts()) == 1 then Behind else SeveralDirty)` to `None => Goes(viewOf(at, {}, {}))`
+  change `None => Waits(if size(parts(x)) == 1 then Behind else SeveralDirty)` to `None => Goes(viewOf(x, (x.reports[min(active(x))].view ?? viewOf(x, x.at, {}, {})).id.lineage, {}, {}))`
   caught by someoneStays
 }
 
 /// Each node of a pair continues without confirmation that the other is fenced.
 mutant PairGoesOn of ViewFilter on Pair {
-  change `not config.uniqueQuorum and` to `false and`
+  change `not uniqueQuorum and` to `false and`
   caught by oneView
 }
 
 /// A sole stale node continues from its old view after the more advanced nodes have restarted.
 mutant NoMemory of ViewFilter on Views3Crashes {
-  change `Some(m) => isLaterThan(m.view, latest(part))` to `Some(m) => false`
+  change `Some(m) => isLaterThan(m.view, latest(x, part))` to `Some(m) => false`
   caught by fromTheLast
 }
 
@@ -109,7 +106,7 @@ mutant EvictionIsForgotten of ViewFilter on Views3 {
 
 /// A leave that was in flight during an eviction cancels the eviction, so the process can rejoin with its state.
 mutant LeavingForgives of ViewFilter on Late2Leaves {
-  change `if standing != Evicted {` to `if true {`
+  change `if filters[group].standing != Evicted {` to `if true {`
   caught by staysOut
 }
 
@@ -121,30 +118,60 @@ mutant HalfTakesPart of ViewFilter on Views2Of3 {
 
 /// Members of a node's own last view are never foreign to it, although it may be foreign to them.
 mutant JudgesByOwnView of ViewFilter on Views3 {
-  change `n not in partOf(self)` to `match view { None => true Some(v) => n not in keys(v.members) }`
+  change `n not in partOf(x, node)` to `match x.reports[node].view { None => true Some(v) => n not in keys(v.members) }`
   caught by symmetric
 }
 
 /// A message is multicast although no view is open.
 mutant SaysWhileBlocked of ViewFilter on Views3Says {
-  change `Some(v) where phase == Stable and not closing =>` to `Some(v) where not closing =>`
+  change `and isInView(f) and not closing` to `and not closing`
   caught by saysWhenOpen
 }
 
 /// The pending messages of an evicted process are dropped without a report.
 mutant LosesInSilence of ViewFilter on Views3Says {
-  change `if pending != [] { emit Dropped(bodies: pending) }` to ``
+  change `if filters[group].pending != [] { emit Dropped(bodies: filters[group].pending, group) }` to ``
   caught by nothingLost
 }
 
 /// Two exchanges on one ring have the same stamp.
 mutant OneRound of ViewFilter on Views3Leave {
-  change `at := at with { round: at.round + 1 }` to ``
+  change `filters[group].exchange.at.round := filters[group].exchange.at.round + 1` to ``
   caught by inOrder
 }
 
 /// Flow control never releases the bytes of delivered messages.
 mutant OwesForEver of Views on Viewed2Says {
-  change `if from == self { owed := drop(owed, 1) }` to ``
+  change `from == self and group in owing` to `false`
   caught by owed
+}
+
+/// An empty process that comes first after a restart of all nodes makes the others discard their stored state.
+mutant EmptyFirstEvicts of ViewFilter on Views3EmptyFirst {
+  change `cause == WasNotNamed or v.id.lineage == coming.id.lineage` to `true`
+  caught by keepsState
+}
+
+/// The survivor of a pair stays blocked although it has fenced the other node.
+mutant IgnoresFencing of ViewFilter on PairFences {
+  change `if not rivals subset x.down {` to `if rivals != {} {`
+  caught by unblocks
+}
+
+/// A restarted node fences the other, and continues from its own view, although the other has installed later ones.
+mutant FencingUndoesViews of ViewFilter on PairFences {
+  change `if not rivals subset x.witnessed { return Waits(Behind) }` to ``
+  caught by oneView
+}
+
+/// A fencing still counts after its target has returned.
+mutant FencedForEver of ViewFilter on PairFences {
+  change `downNodes := {}` to ``
+  caught by oneView
+}
+
+/// A node that learns of a group from another node's report does not report itself.
+mutant OpensInSilence of ViewFilter on Views3Opened {
+  change `if members != {} { beginRing(group) }` to ``
+  caught by ends
 }

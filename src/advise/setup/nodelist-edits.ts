@@ -3,6 +3,7 @@ import type { CorosyncConf, NodeConf } from '../../formats/corosync-conf.ts'
 import { report } from '../../formats/report.ts'
 import { unknownName, WrongRequest } from '../../policy/wrong-request.ts'
 import type { Edit } from '../corosync/edit.ts'
+import { indentOf, inserted, joined, type Lines, nextVersion, replaced, withoutSection } from './line-edits.ts'
 import { checkFits, type NewNode, nodeSettings } from './new-node.ts'
 
 /** A change of the nodelist, as an edit that leaves all other lines of the file as they are. */
@@ -14,9 +15,7 @@ export interface NodelistEdit {
 }
 
 /** A valid corosync.conf, with its sections as they are written. */
-interface Source {
-  readonly conf: CorosyncConf
-  readonly lines: readonly string[]
+interface Source extends Lines {
   readonly root: ConfSection
   readonly nodelist: ConfSection
   /** In the order of `conf.nodes`. */
@@ -48,13 +47,10 @@ export function withoutNode(conf: CorosyncConf, text: string, name: string): Nod
   const at = conf.nodes.findIndex(one => nameOf(one).toLowerCase() === name.toLowerCase())
   const node = conf.nodes[at] ?? unknownName('node', name, conf.nodes.map(nameOf))
   if (conf.nodes.length === 1) throw new WrongRequest(`${name} is the only node`)
-  const { nameSpan, lastLine = 0 } = source.nodes[at] as ConfSection
-  const first = nameSpan.line - (source.lines[nameSpan.line - 2]?.trim() === '' ? 1 : 0)
-  const without = Array.from({ length: lastLine - first + 1 }, (_, i) => first + i)
-  return changed(source, node, conf.nodes.toSpliced(at, 1), { without, insert: [] })
+  return changed(source, node, conf.nodes.toSpliced(at, 1), withoutSection(source, source.nodes[at] as ConfSection))
 }
 
-export function nameOf({ name, address }: NodeConf): string {
+export function nameOf({ name, address }: Pick<NodeConf, 'name' | 'address'>): string {
   return name ?? address
 }
 
@@ -88,14 +84,13 @@ function changed(source: Source, node: NodeConf, nodes: readonly NodeConf[], own
   const edits = [
     own,
     ...(conf.spans.has('nodelist.dynamic') ? [] : [inserted(source, nodelist.nameSpan.line, [dynamic])]),
-    ...replaced(source, 'totem.config_version', version => String(BigInt(version) + 1n)),
+    ...nextVersion(source),
     ...(conf.quorum.expectedVotes === votesOf(conf.nodes)
       ? replaced(source, 'quorum.expected_votes', () => String(votesOf(nodes)))
       : []),
     ...twoNodeEdits(source, nodes),
   ]
-  const edit = { without: edits.flatMap(one => one.without), insert: edits.flatMap(one => one.insert) }
-  return { node, edit, notes: notesOn(conf, node, nodes) }
+  return { node, edit: joined(edits), notes: notesOn(conf, node, nodes) }
 }
 
 function votesOf(nodes: readonly NodeConf[]): number {
@@ -131,22 +126,4 @@ function notesOn({ quorum, spans, dynamic }: CorosyncConf, node: NodeConf, nodes
 function linesOf({ root }: Source, section: string, key: string): number[] {
   const keys = root.sections.flatMap(one => (one.name === section ? one.keys : []))
   return keys.flatMap(one => (one.name === key ? [one.nameSpan.line] : []))
-}
-
-/** Changes the number that is in effect for a key, if the file has that key. */
-function replaced({ conf, lines }: Source, path: string, change: (digits: string) => string): Edit[] {
-  const span = conf.spans.get(path)
-  if (!span) return []
-  const line = (lines[span.line - 1] ?? '').replace(/\d+/, change)
-  return [{ without: [span.line], insert: [{ after: span.line, line }] }]
-}
-
-/** The new lines end as the line before them does. */
-function inserted({ lines }: Source, after: number, added: readonly string[]): Edit {
-  const end = lines[after - 1]?.endsWith('\r') ? '\r' : ''
-  return { without: [], insert: added.map(line => ({ after, line: `${line}${end}` })) }
-}
-
-function indentOf({ lines }: Source, line: number): string {
-  return /^[ \t]*/.exec(lines[line - 1] ?? '')?.[0] ?? ''
 }

@@ -13,7 +13,7 @@ import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from
 import { Timeout } from '../../launch/processes.ts'
 import { verdictText } from '../../launch/verdict.ts'
 import { makeTrustedFolder } from '../../os/trust.ts'
-import { standingLabels } from '../../report/status-text.ts'
+import { standingLabels } from '../../report/views-text.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
 import type { ViewStatus } from '../../runtime/groups/view-status.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'

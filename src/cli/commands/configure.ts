@@ -9,6 +9,7 @@ import { json, setExitCode, Verb, wholeNumber } from './verb.ts'
 
 const text = () => import('../resources/configure/text.ts')
 const objects = () => import('../resources/configure/objects.ts')
+const satellites = () => import('../resources/configure/satellites.ts')
 const listings = () => import('../resources/configure/listings.ts')
 
 type Run = (options: never, ...operands: never[]) => Promise<number>
@@ -97,6 +98,27 @@ export const textActions: readonly Verb[] = [
     new Verb('edit', 'open the text in $VISUAL or $EDITOR, and apply it', 'muster cib edit --wait').option(
       ...showSecrets,
     ),
+  ),
+]
+
+export const satelliteNodeActions: readonly Verb[] = [
+  onNode(
+    forAnyChange(
+      new Verb(
+        'add <satellite>',
+        'make it a node of the CIB, which runs resources',
+        'muster satellite add compute1 --wait',
+      ),
+    ),
+    satellites,
+    'add',
+  ),
+  onNode(
+    forAnyChange(
+      new Verb('remove <satellite>', 'delete a stopped or fenced one from the CIB', 'muster satellite remove compute1'),
+    ),
+    satellites,
+    'remove',
   ),
 ]
 
@@ -238,6 +260,23 @@ export const constraint: Noun = new Noun('constraint', 'list, create and delete 
           new Option('--kind <kind>', 'how strict it is')
             .choices(['Mandatory', 'Optional', 'Serialize'])
             .default('Mandatory'),
+        )
+        .option(...id),
+    ),
+    change(
+      'ticket',
+      new Verb(
+        'ticket <resource> <ticket>',
+        'run it, or its :ROLE, only while this site has the ticket',
+        'muster constraint ticket site shop --loss-policy fence',
+      )
+        .addOption(
+          new Option('--loss-policy <policy>', 'what happens when the ticket is lost (default: stop)').choices([
+            'stop',
+            'demote',
+            'fence',
+            'freeze',
+          ]),
         )
         .option(...id),
     ),

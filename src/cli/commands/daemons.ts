@@ -1,4 +1,5 @@
 import { InvalidArgumentError, Option } from 'commander'
+import { satelliteNodeActions } from './configure.ts'
 import { Noun } from './noun.ts'
 import { satelliteActions } from './operating.ts'
 import { nodeActions } from './resources.ts'
@@ -49,8 +50,12 @@ const runNode: Verb = daemon(
   )
   .option('--watchdog <device>', 'let this device reset the machine, for stonith-watchdog-timeout')
   .option('--corosync-ipc', "serve corosync's client libraries, for Pacemaker and corosync's tools")
-  .option('--views <group>', 'join this group with views (virtual synchrony)')
-  .option('--view-nodes <ids>', 'nodes of that group, such as 1,2 (default: all)')
+  .option(
+    '--views <group>',
+    'serve this group with views (virtual synchrony); may be repeated',
+    (group: string, earlier: readonly string[] = []) => [...earlier, group],
+  )
+  .option('--view-nodes <ids>', 'nodes that take part in views, such as 1,2 (default: all)')
   .option('--satellites <file>', 'a satellites file, in place of the satellites section of the corosync.conf')
   .addOption(promises('manual'))
   .option('--trace-secrets', 'with --trace: also record each CIB in clear, with its passwords')
@@ -97,16 +102,20 @@ const runSatellite = daemon(
     'run a node outside the ring, attached to a parent in it',
     'muster satellite run --config corosync.conf --id 101',
   )
-    .requiredOption('--config <file>', 'the corosync.conf, or a satellites file')
+    .option(
+      '--config <file>',
+      'the corosync.conf, or a satellites file (default: /etc/corosync/corosync.conf, with state in /var/lib/muster)',
+    )
     .option('--id <nodeid>', 'nodeid of this satellite (default: by its address, else by its host name)', wholeNumber)
     .option('--metrics <[address:]port>', 'serve Prometheus metrics at /metrics (default address: loopback)')
-    .option('--resources', "run the resources that the ring's CIB places here")
+    .option('--resources', "run the resources that the ring's CIB places here (default: only without --config)")
+    .option('--no-resources', 'serve only process groups and quorum')
     .option('--corosync-ipc', "serve corosync's client libraries, except libvotequorum"),
 ).action(async options => setExitCode((await import('../satellite.ts')).run(options)))
 
 export const satellite: Noun = new Noun('satellite', 'run a node outside the ring, or choose its parent', {
   otherwise: runSatellite,
-  actions: [runSatellite, ...satelliteActions],
+  actions: [runSatellite, ...satelliteActions, ...satelliteNodeActions],
 })
 
 export const cluster: Verb = released(

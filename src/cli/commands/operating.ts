@@ -94,6 +94,29 @@ export const satellites: Verb = steering(
   [],
 )
 
+const viewList: Verb = new Verb('list', 'show each group with views, and why it is blocked', 'muster view list')
+  .option(...state)
+  .option(...json)
+  .action(async options => setExitCode(withState(options, (await import('../views.ts')).list, ['node'])))
+
+export const view: Noun = new Noun('view', 'show the groups with views, or choose the side that continues', {
+  otherwise: viewList,
+  actions: [
+    viewList,
+    new Verb(
+      'choose <group> <node>',
+      "continue with the state of this node's process, and evict all processes with another state",
+      'muster view choose db beta',
+    )
+      .option(...state)
+      .option(...json)
+      .action(async (group, node, options) => {
+        const { choose } = await import('../views.ts')
+        return setExitCode(withState(options, given => choose(group, node, given), ['node']))
+      }),
+  ],
+})
+
 export const reload: Verb = new Verb(
   'reload',
   'reload the configuration and keys of a running node or ticket member',

@@ -7,7 +7,7 @@ import { cluster, node, satellite } from './daemons.ts'
 import { conform, recheck, report, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
 import type { Definition } from './noun.ts'
-import { quorum, reload, satellites, status } from './operating.ts'
+import { quorum, reload, satellites, status, view } from './operating.ts'
 import { about, parserOf } from './parser.ts'
 import { policy } from './policy.ts'
 import { evidence, fmt, gen, lsp, mutate, newProject, test } from './protocols.ts'
@@ -44,7 +44,7 @@ export const commands: Readonly<Record<string, readonly Definition[]>> = {
   'Check a cluster or a model': [check, policy, simulate, cluster],
   'Explain an incident': [report, explain, conform, show, recheck],
   'Run a cluster': [setup, node, satellite, reload, tools, certificates],
-  'Operate a cluster': [status, resource, constraint, agent, maintenance, fence, property, cib, quorum, ticket],
+  'Operate a cluster': [status, resource, constraint, agent, maintenance, fence, property, cib, quorum, ticket, view],
   'Write a protocol': [newProject, test, evidence, mutate, run, gen, fmt, lsp],
   'Get help': [tour, completion],
 }

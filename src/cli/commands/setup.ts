@@ -33,7 +33,14 @@ export const setup: Noun = new Noun('setup', 'write the files of a new cluster, 
   otherwise: create,
   actions: [
     create,
-    calling(new Verb('add <name=address>', 'add a node to the files', 'muster setup add delta=192.0.2.4')),
-    calling(new Verb('remove <name>', 'remove a node from the files', 'muster setup remove delta')),
+    calling(
+      new Verb(
+        'add <name=address>',
+        'add a node to the files',
+        'muster setup add delta=192.0.2.4',
+        'muster setup add --satellite compute1=192.0.2.101',
+      ).option('--satellite', 'add it as a satellite, outside the ring'),
+    ),
+    calling(new Verb('remove <name>', 'remove a node or a satellite from the files', 'muster setup remove delta')),
   ],
 })

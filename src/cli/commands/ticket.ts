@@ -1,5 +1,5 @@
 import { Noun } from './noun.ts'
-import { state, withState } from './operating.ts'
+import { state } from './operating.ts'
 import { json, released, setExitCode, Verb } from './verb.ts'
 
 /** `cli/ticket/ticket.ts` refuses the options that do not go with an action, so every action accepts them all. */
@@ -13,7 +13,7 @@ function calling(verb: Verb, action: readonly string[] = [verb.name()]): Verb {
     .action(async () => {
       const [name = '', ...operands] = [...action, ...verb.args]
       const { run } = await import('../ticket/ticket.ts')
-      return setExitCode(withState(verb.opts<{ state: string }>(), options => run(name, operands, options), ['ticket']))
+      return setExitCode(run(name, operands, verb.opts()))
     })
 }
 
@@ -21,11 +21,19 @@ export const ticket: Noun = new Noun('ticket', 'grant, revoke and list the ticke
   otherwise: calling(new Verb('ticket <action> [operands...]', 'an action that follows its options'), []),
   actions: [
     new Verb('list', 'show the owner and lease of each ticket', 'muster ticket list'),
-    new Verb('grant <ticket>', "grant it to this member's site", 'muster ticket grant shop').option(
-      '--immediate',
-      'grant even though an unreachable site may own the ticket',
+    new Verb('grant <ticket>', 'grant it to this site', 'muster ticket grant shop')
+      .option('--immediate', 'grant even though an unreachable site may own the ticket')
+      .option('--force', 'grant a ticket without a member by hand; you have made sure that no other site has it'),
+    new Verb(
+      'revoke <ticket>',
+      'take it from its owner, and give it to no other site',
+      'muster ticket revoke shop',
+    ).option('--force', 'revoke a ticket without a member at once, so that its loss-policy applies'),
+    new Verb(
+      'unmanage <ticket>',
+      'allow changes by hand, after its members are gone for good',
+      'muster ticket unmanage shop',
     ),
-    new Verb('revoke <ticket>', 'take it from its owner, and give it to no other site', 'muster ticket revoke shop'),
     new Verb(
       'release <ticket>',
       'take it from its owner, so that another site can get it',

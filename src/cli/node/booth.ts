@@ -12,6 +12,7 @@ import type { TlsSettings } from '../../runtime/ring/tls/links.ts'
 import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
 import { memberMachines, ticketNodes } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
+import { introduction } from '../../runtime/tickets/introduction.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../spec-loader/load.ts'
 import { exitCodeOf, localNodeOf, logger, untilExit } from '../shared/daemon.ts'
@@ -61,6 +62,7 @@ export async function run(options: NodeOptions): Promise<number> {
       'warning',
     )
   const folder = options.state ?? path.join('.muster', `booth-${own.ip}`)
+  const control = options.control ?? controlPath(folder)
   try {
     const key = keyOf(conf)
     const member = await startMember({
@@ -74,10 +76,13 @@ export async function run(options: NodeOptions): Promise<number> {
       log,
       reread: () => reread(file),
       drawIncarnation: () => randomInt(1, 2 ** 31),
-      control: options.control ?? controlPath(folder),
+      control,
       seed: options.seed ?? Date.now() % 2 ** 32,
       patience: ({ tickets }) => Math.min(60_000, Math.max(...tickets.map(one => one.timeout)) * 2 + 1000),
-      services: [boothServices(options, { self, key, command, folder })],
+      services: [
+        boothServices(options, { self, key, command, folder }),
+        member => (cib ? [introduction(member, cib, path.resolve(control))] : []),
+      ],
       revokeAt: registry ? undefined : (address, ticket) => revokeAt(address, port, ticket, { self, key }),
       ...(tls && { tls }),
       registry,

@@ -12,7 +12,7 @@ import {
   machineConfigs,
   type Promises,
   packetSizes,
-  type ViewGroup,
+  type ViewGroups,
 } from '../../runtime/control/configure.ts'
 import { isLoopback, type Listen, readListen } from '../../runtime/control/metrics-server.ts'
 import { realSystem } from '../../runtime/daemon/system.ts'
@@ -56,7 +56,7 @@ const boothFlags = [
 
 /** The optional services of a ring node. */
 interface Services {
-  readonly views: ViewGroup | undefined
+  readonly views: ViewGroups
   readonly satelliteList: SatellitesFile | undefined
   readonly watchdog: WatchdogDevice | undefined
 }
@@ -122,8 +122,8 @@ async function runRingNode(options: NodeOptions): Promise<number> {
 }
 
 function servicesOf(options: NodeOptions, conf: CorosyncConf): Services | { readonly wrong: string } {
-  const views = viewGroup(options, conf)
-  if (views && 'wrong' in views) return views
+  const views = viewGroups(options, conf)
+  if ('wrong' in views) return views
   const satelliteList =
     options.satellites === undefined && !conf.satellites ? undefined : satellitesOf(conf, options.satellites)
   if (satelliteList && 'wrong' in satelliteList) return { wrong: satelliteList.wrong.join('\nmuster node: ') }
@@ -289,17 +289,16 @@ function promisesOf({ promises }: NodeOptions): Promises {
   return promises === 'corosync31' ? 'Corosync31' : 'Manual'
 }
 
-function viewGroup(
-  { views: group, viewNodes }: NodeOptions,
+function viewGroups(
+  { views: groups = [], viewNodes }: NodeOptions,
   conf: CorosyncConf,
-): ViewGroup | { readonly wrong: string } | undefined {
-  if (group === undefined) return viewNodes === undefined ? undefined : { wrong: '--view-nodes requires --views' }
-  const wrong = groupNameError(group, longestViewGroup)
+): ViewGroups | { readonly wrong: string } {
+  const wrong = groups.map(group => groupNameError(group, longestViewGroup)).find(error => error !== undefined)
   if (wrong !== undefined) return { wrong: wrong.replace('"group"', '--views') }
-  if (viewNodes === undefined) return { group }
+  if (viewNodes === undefined) return { groups }
   const participants = viewNodes.split(',').map(Number)
   const unknownId = participants.find(id => !conf.nodes.some(node => node.id === id))
-  if (unknownId === undefined) return { group, participants }
+  if (unknownId === undefined) return { groups, participants }
   return { wrong: `--view-nodes: expected nodeids from ${conf.file} such as 1,2, found ${viewNodes}` }
 }
 

@@ -20,9 +20,9 @@ export interface NodeOptions {
   readonly metrics?: string
   readonly watchdog?: string
   readonly corosyncIpc?: boolean
-  /** The group with views that the node joins. */
-  readonly views?: string
-  /** The node ids of that group, separated by commas; the default is all nodes. */
+  /** The configured groups with views. */
+  readonly views?: readonly string[]
+  /** The node ids that take part in views, separated by commas; the default is all nodes. */
   readonly viewNodes?: string
   /** For a corosync.conf, the CIB to run. For a booth.conf, the command or node's state folder that receives ticket changes. */
   readonly cib?: string

@@ -7,6 +7,7 @@ import { outputOf } from './programs.ts'
 const units = [
   'muster',
   'muster-ticket',
+  'muster-satellite',
   'muster-qdevice',
   'muster-recheck',
   'corosync',

@@ -9,6 +9,7 @@ import type { Preview } from '../../runtime/resources/cib/editor.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, cibIn, liveCib, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { loadCib } from '../shared/load-cib.ts'
+import { attachedAmongAdded } from './added-satellites.ts'
 import { fencedText, watchFencing } from './fenced.ts'
 import { watchActions } from './performed.ts'
 
@@ -133,7 +134,8 @@ export const timeoutMsOf = ({ timeout }: ChangeOptions): number =>
 export async function carryOut(node: Ask, change: Change, options: ChangeOptions): Promise<number> {
   if (options.dryRun) {
     const live = await liveCib(node)
-    const proposal = await change.propose(node, live)
+    const proposed = await change.propose(node, live)
+    const proposal = { ...proposed, attached: await attachedAmongAdded(node, live, proposed.cib) }
     if (change.revised && !options.json) process.stdout.write(revisedText(change.revised, 'planned'))
     ;(await import('../shared/dry-run.ts')).printDryRun(live, proposal, options, change.revised)
     return codes.done

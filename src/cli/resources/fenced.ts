@@ -7,7 +7,8 @@ export async function watchFencing(node: Ask): Promise<() => Promise<readonly st
     (await node<{ readonly events: readonly FencingEvent[] }>({ do: 'fence-history' })).events.filter(
       one => one.status === 'success' && one.action !== 'on' && one.via !== 'confirmation',
     )
-  const keyOf = ({ target, at }: FencingEvent): string => `${target} ${at}`
+  // The name is no part of the key, because a node that leaves the CIB loses it.
+  const keyOf = ({ action, at }: FencingEvent): string => `${action} ${at}`
   const known = new Set((await fencings()).map(keyOf))
   return async () => [...new Set((await fencings()).flatMap(one => (known.has(keyOf(one)) ? [] : one.target)))]
 }

@@ -72,6 +72,52 @@ export function stepsToRemove(conf: CorosyncConf, removed: NodeConf, origin: Ori
   ]
 }
 
+/** The other satellites need not know of it. With `isFirst`, the ring nodes do not serve satellites yet. */
+export function stepsToAddSatellite(
+  { nodes }: CorosyncConf,
+  added: NodeConf,
+  origin: Origin,
+  isFirst: boolean,
+): Step[] {
+  const name = nameOf(added)
+  const announce = isFirst
+    ? {
+        text: 'Restart the nodes one at a time, since this is their first satellite',
+        command: 'systemctl restart muster',
+      }
+    : { text: 'Reload the nodes', command: 'muster reload' }
+  return [
+    ...copyStep([...copies(origin, nodes, origin.edited), ...copies(origin, [added], origin.files)]),
+    { text: announce.text, commands: nodes.map(node => on(origin, node, announce.command)) },
+    { text: `Start ${name}`, commands: [on(origin, added, 'systemctl enable --now muster-satellite')] },
+    {
+      text: `To run resources there, make sure that a fence device covers ${name}, and add it to the CIB`,
+      commands: [onRing(origin, nodes, `muster satellite add ${shellWord(name)} --wait`)],
+    },
+  ]
+}
+
+export function stepsToRemoveSatellite({ nodes }: CorosyncConf, removed: NodeConf, origin: Origin): Step[] {
+  const name = nameOf(removed)
+  return [
+    {
+      text: `Stop ${name}, which moves its resources away`,
+      commands: [on(origin, removed, 'systemctl disable --now muster-satellite')],
+    },
+    {
+      text: 'Delete it from the CIB, if it is there',
+      commands: [onRing(origin, nodes, `muster satellite remove ${shellWord(name)}`)],
+    },
+    ...copyStep(copies(origin, nodes, origin.edited)),
+    { text: 'Reload the nodes', commands: nodes.map(node => on(origin, node, 'muster reload')) },
+    { text: `Remove ${name} from fence devices and constraints`, commands: [] },
+  ]
+}
+
+function onRing(origin: Origin, nodes: readonly NodeConf[], command: string): string {
+  return on(origin, (nodes.find(one => one.id === origin.local) ?? nodes[0]) as NodeConf, command)
+}
+
 export function stepsText(steps: readonly Step[]): string[] {
   return steps.flatMap(({ text, commands }, i) => [
     `${i + 1}. ${text}${commands.length > 0 ? ':' : '.'}`,

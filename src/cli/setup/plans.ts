@@ -8,6 +8,7 @@ import { withCibNode } from '../../advise/setup/cib-nodes.ts'
 import { firstFiles } from '../../advise/setup/first-files.ts'
 import { parseNode } from '../../advise/setup/new-node.ts'
 import { withNode, withoutNode } from '../../advise/setup/nodelist-edits.ts'
+import { withoutSatellite, withSatellite } from '../../advise/setup/satellite-edits.ts'
 import type { CorosyncConf, NodeConf } from '../../formats/corosync-conf.ts'
 import { xmlTextIn } from '../../formats/input/xml-text.ts'
 import type { Reader } from '../../formats/totem-crypto.ts'
@@ -17,7 +18,14 @@ import { admit } from '../../runtime/resources/admission.ts'
 import { localNodeOf } from '../shared/daemon.ts'
 import { membersOf } from '../shared/load-cib.ts'
 import { type Draft, exists, installedFiles } from './files.ts'
-import { type Step, stepsToAdd, stepsToRemove, stepsToStart } from './next-steps.ts'
+import {
+  type Step,
+  stepsToAdd,
+  stepsToAddSatellite,
+  stepsToRemove,
+  stepsToRemoveSatellite,
+  stepsToStart,
+} from './next-steps.ts'
 
 /** The files to write, and what to tell the operator. */
 export interface Plan {
@@ -62,24 +70,43 @@ export function newCluster(root: string, name: string, words: readonly string[])
   }
 }
 
-/** Adds the node `NAME=ADDRESS`, or removes the node `NAME`. Throws `WrongRequest`. */
-export async function changedCluster(root: string, change: 'add' | 'remove', word: string): Promise<Plan> {
+/** Adds the node or satellite `NAME=ADDRESS`, or removes the one called `NAME`. Throws `WrongRequest`. */
+export async function changedCluster(
+  root: string,
+  change: 'add' | 'add satellite' | 'remove',
+  word: string,
+): Promise<Plan> {
   const files = filesBelow(root)
   if (!exists(files.conf)) throw new WrongRequest(`there is no ${files.conf}; run this on a node, or give --root`)
   const { conf: before, text, diagnostics } = await loadCorosyncConf(files.conf, 'Muster')
   if (!before) throw new WrongRequest(`${files.conf} is invalid\n${renderDiagnostics(diagnostics, files.conf, text)}`)
+  const ofSatellite =
+    change === 'add'
+      ? undefined
+      : change === 'remove'
+        ? withoutSatellite(before, text, word)
+        : withSatellite(before, text, parseNode(word))
   const { node, edit, notes } =
-    change === 'add' ? withNode(before, text, parseNode(word)) : withoutNode(before, text, word)
+    ofSatellite ?? (change === 'add' ? withNode(before, text, parseNode(word)) : withoutNode(before, text, word))
+  const isRemoval = change === 'remove'
   // A file that corosync accepts must stay so, since the ring may have nodes of both kinds.
   if (readConfText(text, files.conf, 'corosync').conf) validConf(edited(text, edit), files.conf, 'corosync')
   const conf = validConf(edited(text, edit), files.conf, 'Muster')
   const content = Buffer.from(edited(text, edit), isUtf8(readFileSync(files.conf)) ? 'utf8' : 'latin1')
-  const cib = changedCib(files.cib, node, change)
+  // A satellite enters the CIB only once it runs, since it would be fenced otherwise.
+  const cib = change === 'add satellite' ? [] : changedCib(files.cib, node, change)
   const key = path.relative('/', before.totem.keyfile ?? `/${installedFiles.key}`)
+  const satelliteKey = path.relative('/', conf.satellites?.keyfile ?? `/${key}`)
   const origin = {
     root,
-    local: localOf(root, [...new Set([...before.nodes, node])]),
-    files: [installedFiles.conf, key, installedFiles.cib].filter(file => exists(path.join(root, file))),
+    local: localOf(root, [...new Set([...before.nodes, ...(before.satellites?.nodes ?? []), node])]),
+    files: [
+      ...new Set([
+        installedFiles.conf,
+        ...(ofSatellite ? [] : [key, installedFiles.cib]),
+        ...(conf.satellites ? [satelliteKey] : []),
+      ]),
+    ].filter(file => exists(path.join(root, file))),
     edited: [installedFiles.conf, ...cib.map(() => installedFiles.cib)],
   }
   return {
@@ -88,7 +115,11 @@ export async function changedCluster(root: string, change: 'add' | 'remove', wor
     drafts: [{ file: files.conf, content }, ...cib],
     preview: unifiedDiff(text, edit, files.conf),
     notes,
-    steps: (change === 'add' ? stepsToAdd : stepsToRemove)(conf, node, origin),
+    steps: ofSatellite
+      ? isRemoval
+        ? stepsToRemoveSatellite(conf, node, origin)
+        : stepsToAddSatellite(conf, node, origin, before.satellites === undefined)
+      : (isRemoval ? stepsToRemove : stepsToAdd)(conf, node, origin),
   }
 }
 
@@ -123,6 +154,6 @@ function cibTextOf(file: string): string {
   }
 }
 
-function localOf(root: string, nodes: readonly NodeConf[]): number | undefined {
+function localOf(root: string, nodes: readonly Pick<NodeConf, 'id' | 'address'>[]): number | undefined {
   return root === '/' ? localNodeOf(nodes.map(one => [one.id, one.address])) : undefined
 }

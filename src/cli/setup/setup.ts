@@ -14,6 +14,7 @@ interface SetupOptions {
   readonly name?: string
   readonly add?: string
   readonly remove?: string
+  readonly satellite?: boolean
   readonly root: string
   readonly force?: boolean
   readonly dryRun?: boolean
@@ -31,13 +32,16 @@ export async function run(nodes: readonly string[], options: SetupOptions): Prom
   }
 }
 
-async function planOf(nodes: readonly string[], { name = 'muster', add, remove, root }: SetupOptions): Promise<Plan> {
+async function planOf(
+  nodes: readonly string[],
+  { name = 'muster', add, remove, satellite, root }: SetupOptions,
+): Promise<Plan> {
   const changed = add ?? remove
   if (changed === undefined && nodes.length === 0)
     throw new WrongRequest('name the nodes, as in: muster setup alpha=192.0.2.1 beta=192.0.2.2')
   if (changed === undefined) return newCluster(path.resolve(root), name, nodes)
   if (nodes.length > 0) throw new WrongRequest('add or remove one node at a time, so that the others keep quorum')
-  return changedCluster(path.resolve(root), add === undefined ? 'remove' : 'add', changed)
+  return changedCluster(path.resolve(root), add === undefined ? 'remove' : satellite ? 'add satellite' : 'add', changed)
 }
 
 async function carryOut(plan: Plan, { force, dryRun }: SetupOptions): Promise<number> {

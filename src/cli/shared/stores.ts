@@ -1,9 +1,9 @@
-import { existsSync, readdirSync } from 'node:fs'
-import { systemFolders } from '../../runtime/control/state-folder.ts'
+import { readdirSync } from 'node:fs'
+import { installedFolders } from '../../runtime/control/state-folder.ts'
 
 /** The state folders that `--state` names, or else those of the installed daemons. */
 export function stateFolders(given: readonly string[] | undefined): readonly string[] {
-  return given ?? Object.values(systemFolders).filter(one => existsSync(one))
+  return given ?? [...installedFolders('node'), ...installedFolders('ticket')]
 }
 
 /** The sorted names of the subfolders. A missing folder has none, and one that cannot be read is an error. */

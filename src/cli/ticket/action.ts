@@ -1,7 +1,7 @@
 import type { Json } from '../../trace/values.ts'
 
 export interface TicketOptions {
-  readonly state: string
+  readonly state?: string
   readonly json?: boolean
 }
 
@@ -15,7 +15,7 @@ export interface Action<Options = object> {
   readonly run: (operands: readonly string[], options: Options & TicketOptions, ask: Ask) => Promise<Outcome>
 }
 
-/** Sends a request to the member. Rejects if it does not answer, or answers with an error. */
+/** Sends a request to the member, or to a node of its site. Rejects if it does not answer, or answers with an error. */
 export type Ask = <Answer extends Json>(request: {
   readonly do: string
   readonly [field: string]: Json

@@ -1,25 +1,68 @@
 import { printOwner } from '../../report/status-text.ts'
+import { grantWarning } from '../../report/ticket-warnings.ts'
+import { Refusal } from '../../runtime/control/control.ts'
+import type { SiteTicket } from '../../runtime/resources/tickets/by-hand.ts'
 import type { Answer, TicketStatus } from '../../runtime/tickets/ticket.ts'
-import type { Action, Outcome } from './action.ts'
+import type { Action, Ask, Outcome } from './action.ts'
 
 export const list: Action = {
   operands: '',
   run: async (_operands, _options, ask) => {
-    const answer = await ask<TicketStatus[]>({ do: 'ticket-list' })
-    return { answer, lines: answer.map(one => `${one.ticket}: ${printOwner(one)}`), done: true }
+    const answer = await ask<(TicketStatus | SiteTicket)[]>({ do: 'ticket-list' })
+    const lines = answer.map(
+      one => `${one.ticket}: ${'managedBy' in one ? siteText(one) : printOwner(one) + leaseText(one)}`,
+    )
+    return { answer, lines, done: true }
   },
 }
 
-export const grant: Action<{ readonly immediate?: boolean }> = {
-  operands: 'TICKET',
-  flags: ['immediate'],
-  run: async ([ticket = ''], { immediate }, ask) =>
-    outcomeOf(ticket, await ask({ do: 'ticket-grant', ticket, ...(immediate && { immediate }) })),
+function leaseText({ leader, expires, manual }: TicketStatus): string {
+  if (leader === null || !expires || manual) return ''
+  return `; the lease ends in ${Math.max(0, Math.round((expires - Date.now()) / 1000))} s, unless it is renewed`
 }
 
-export const revoke: Action = {
+function siteText({ granted, standby, managedBy }: SiteTicket): string {
+  const state = `${granted ? 'granted to' : 'not granted to'} this site${standby ? ', on standby' : ''}`
+  return managedBy === 'hand' ? `${state}; by hand, without a lease` : `${state}; its member does not answer`
+}
+
+export const grant: Action<{ readonly immediate?: boolean; readonly force?: boolean }> = {
   operands: 'TICKET',
-  run: async ([ticket = ''], _options, ask) => outcomeOf(ticket, await ask({ do: 'ticket-revoke', ticket })),
+  flags: ['immediate', 'force'],
+  run: async ([ticket = ''], { immediate, force }, ask) => {
+    if (force) return byHand(ticket, ['grant', 'activate'], ask)
+    const answer = await ask<Answer>({ do: 'ticket-grant', ticket, ...(immediate && { immediate }) })
+    const needsForce = answer.result === 'NeedsForce'
+    return needsForce
+      ? { answer, lines: [`${ticket}: not granted: ${grantWarning(ticket)}`], done: false }
+      : outcomeOf(ticket, answer)
+  },
+}
+
+export const revoke: Action<{ readonly force?: boolean }> = {
+  operands: 'TICKET',
+  flags: ['force'],
+  run: async ([ticket = ''], { force }, ask) =>
+    force ? byHand(ticket, ['revoke'], ask) : outcomeOf(ticket, await ask({ do: 'ticket-revoke', ticket })),
+}
+
+export const unmanage: Action = {
+  operands: 'TICKET',
+  run: ([ticket = ''], _options, ask) => byHand(ticket, ['unmanage'], ask),
+}
+
+/** A mistyped name must not pass for a revocation. */
+async function byHand(ticket: string, actions: readonly string[], ask: Ask): Promise<Outcome> {
+  const known = await ask<(TicketStatus | SiteTicket)[]>({ do: 'ticket-list' })
+  if (!known.some(one => one.ticket === ticket))
+    throw new Error(`no member or constraint has the ticket ${ticket}; muster ticket list shows them`)
+  try {
+    for (const action of actions) await ask({ do: 'resources-ticket-by-hand', ticket, action })
+    return outcomeOf(ticket, { result: 'Success' })
+  } catch (error) {
+    if (error instanceof Refusal) return outcomeOf(ticket, { result: 'Refused', cause: error.message })
+    throw error
+  }
 }
 
 export const release: Action = {
@@ -37,6 +80,8 @@ const resultMessages: Readonly<Record<string, string>> = {
   More: 'requested; the election has no result yet',
   Pending: 'pending: it is granted once no other site can own it (--immediate does not wait)',
   Revoking: 'not revoked yet: the revoke completes when its resources have stopped and a majority knows',
+  OnStandby: 'not revoked: it is on standby, and its resources have not stopped yet. Repeat the command',
+  StillActive: 'revoked, but its resources have not stopped yet',
   Released: 'released: its resources have stopped, and the other sites elect an owner',
   Releasing: 'not released yet: the release completes when its resources have stopped',
   NotSaved: 'not confirmed, because the member cannot save its state',

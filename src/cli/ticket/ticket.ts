@@ -1,14 +1,16 @@
-import { ask, controlPath } from '../../runtime/control/control.ts'
-import type { Action, Ask, TicketOptions } from './action.ts'
-import { forceMembers, grant, list, release, revoke } from './ownership.ts'
+import { refuse } from '../shared/refuse.ts'
+import type { Action, TicketOptions } from './action.ts'
+import { forceMembers, grant, list, release, revoke, unmanage } from './ownership.ts'
 import { replicate } from './replicate.ts'
 import { attribute, bid } from './settings.ts'
+import { siteAt } from './site.ts'
 
 const actions: Readonly<Record<string, Action>> = {
   list,
   grant,
   revoke,
   release,
+  unmanage,
   bid,
   attribute,
   replicate,
@@ -20,9 +22,6 @@ const ownFlags = Object.values(actions)
   .flatMap(one => one.flags ?? [])
   .filter(flag => flag !== 'immediate')
 
-/** This exceeds the time that a member waits for an election or a revoke. */
-const timeoutMs = 65_000
-
 /** `muster ticket`: runs one action. Exit codes: 0 done, 1 refused or pending, 4 misuse or no member answers. */
 export async function run(name: string, operands: readonly string[], options: TicketOptions): Promise<number> {
   const action = Object.hasOwn(actions, name) ? actions[name] : undefined
@@ -33,12 +32,10 @@ export async function run(name: string, operands: readonly string[], options: Ti
   const stray = ownFlags.find(flag => flag in options && !action.flags?.includes(flag))
   if (stray)
     return fail(`${name} takes no --${stray.replace(/[A-Z]/, letter => `-${letter.toLowerCase()}`)}; nothing was done`)
-  const member = (request =>
-    ask(controlPath(options.state), request, timeoutMs).catch((error: Error) => {
-      throw new Error(`${options.state}: ${error.message}`)
-    })) as Ask
+  const site = siteAt(options.state)
+  if ('wrong' in site) return refuse(site.wrong)
   try {
-    const { answer, lines, done } = await action.run(operands, options, member)
+    const { answer, lines, done } = await action.run(operands, options, site.ask)
     for (const line of options.json ? [JSON.stringify(answer)] : lines) process.stdout.write(`${line}\n`)
     return done ? 0 : 1
   } catch (error) {

@@ -10,6 +10,7 @@ import { effectMonitors, effectsExpr } from './effects.ts'
 import { exprOf, infer } from './expr.ts'
 import { fieldsHint, monitorHint, scopeHint } from './hints.ts'
 import { inFlightExpr } from './in-flight.ts'
+import { qualifyFields } from './monitor-reads.ts'
 import { recordNamed } from './names.ts'
 import { firstAt } from './repeats.ts'
 import { declaredAs, isNamed, memberName, named, sourceNameOf } from './source-names.ts'
@@ -321,6 +322,12 @@ export function dotExpr(scope: Scope, expr: Extract<Expr, { kind: 'dot' }>): TEx
   const monitor = expr.base.kind === 'upper' ? monitorNamed(scope, expr.base.name) : undefined
   if (monitor) {
     const field = named(scope, monitor.state, name)
+    const fn = monitor.fns.find(one => one.name === name.text && one.params.length === 0)
+    if (fn && !field) {
+      for (const part of monitor.decl.parts)
+        if (part.kind === 'fn' && part.name.text === fn.name) scope.program.viewed.add(part.name.span)
+      return qualifyFields({ kind: 'call', fn, args: [], type: fn.result, span }, monitor.name)
+    }
     if (!field)
       report(
         scope,

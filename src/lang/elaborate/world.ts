@@ -1,4 +1,5 @@
 import type { RecordShape } from '../../core/shape.ts'
+import { defaultOf } from '../defaults.ts'
 import type { Fault, Ident, LinkOption, ModelPart, WorldClause } from '../tree.ts'
 import type { TExpr, TInitially, TOperator, TWorld, Type } from '../typed.ts'
 import { refuseInconsistentWorld } from './consistency.ts'
@@ -257,7 +258,8 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
         `\`${field.name}\` is given twice`,
         firstAt(scope.module.file, choice.name.span),
       )
-    if (!choice)
+    const byDefault = defaultOf(field)
+    if (!choice && !byDefault)
       report(
         scope,
         'MU055',
@@ -267,7 +269,12 @@ function operatorOf(scope: Scope, clause: Injecting): Omit<TOperator, 'most'> | 
       )
     const source: TExpr = choice
       ? sourceExpr(scope, choice.source)
-      : { kind: 'list', items: [], type: { kind: 'list', of: field.shape }, span: clause.span }
+      : {
+          kind: 'list',
+          items: byDefault ? [byDefault] : [],
+          type: { kind: 'list', of: field.shape },
+          span: clause.span,
+        }
     const of = elements(source.type)?.[0] ?? unknown
     if (choice && !fits(of, field.shape) && !(of.kind === 'int' && field.shape.kind === 'node'))
       report(scope, 'MU030', choice.source.span, `these are ${show(of)}, but \`${field.name}\` is ${show(field.shape)}`)

@@ -13,13 +13,14 @@ import { namesIn } from '../../formats/cib/read-cib.ts'
 import { descendants } from '../../formats/cib/text/elements.ts'
 import { ParseError } from '../../formats/cib/text/words.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { isRestartSet } from '../restart-marks.ts'
+import { satelliteIdOf } from '../satellites.ts'
 import { isOverridden, overrideId, plainValue, wholeCluster } from './authorship.ts'
 import { fitted } from './fit.ts'
 import { clusterHolds, resourceHolds } from './hold-values.ts'
 import { keepingHolds, type Origin } from './holds.ts'
-import { isRestartSet } from './roles.ts'
 import { isEmptySet, isSetByCommand, isState, isStatePair, withoutState } from './running-state.ts'
-import { idOf, withChild, withSection } from './tree.ts'
+import { idOf, unameOf, withChild, withSection } from './tree.ts'
 import { withPair } from './values.ts'
 
 export interface Applied {
@@ -28,18 +29,41 @@ export interface Applied {
   readonly notes: readonly string[]
 }
 
+/** What a text may do to the satellites. */
+export interface SatelliteRules {
+  /** Those of corosync.conf. Without them, an id is taken as it is written. */
+  readonly listed?: readonly { readonly node: number; readonly name?: string }[] | undefined
+  /** Whether a file that lists nodes deletes the satellites that it lacks. A text from the editor always does. */
+  readonly mayDelete?: boolean | undefined
+}
+
 interface Context extends Ids {
+  readonly satellites: 'kept' | 'kept with a note' | 'deleted'
   readonly origin: Origin
   readonly notes: string[]
 }
 
 /** Makes the objects of a text the configuration, and keeps the running state. An object whose meaning stays is not touched. */
-export function applied(root: Element, text: readonly CibObject[], origin: Origin): Applied {
+export function applied(
+  root: Element,
+  text: readonly CibObject[],
+  origin: Origin,
+  { listed, mayDelete }: SatelliteRules = {},
+): Applied {
   const old = byKey(objectsOf(root))
   const named = byKey(text)
-  const given = text.map(one => withAgentsIds(identified(one, old, named), old))
+  const given = text.map(one => withAgentsIds(identified(one, old, named, listed), old))
   const elements = text.flatMap(one => descendants(one.element)).filter(one => !references.includes(one.name))
-  const context: Context = { origin, notes: [], targets: targetsIn(given), claimed: new Set(elements.map(idOf)) }
+  // A file without nodes says nothing about them.
+  const listsNodes = text.some(one => one.section === 'nodes')
+  const satellites = !listsNodes ? 'kept' : origin === 'edit' || mayDelete ? 'deleted' : 'kept with a note'
+  const context: Context = {
+    satellites,
+    origin,
+    notes: [],
+    targets: targetsIn(given),
+    claimed: new Set(elements.map(idOf)),
+  }
   const objects = given.flatMap(one => {
     const before = old.get(keyOf(one))
     noteIgnored(one, before, context)
@@ -88,7 +112,7 @@ function keepingClusterHolds(before: Element, after: Element, { origin, notes }:
 type Objects = ReadonlyMap<string, CibObject>
 
 /** A node takes its id from the cluster, and defaults without a name stand for the cluster's first such set. */
-function identified(one: CibObject, old: Objects, named: Objects): CibObject {
+function identified(one: CibObject, old: Objects, named: Objects, listed: SatelliteRules['listed']): CibObject {
   const { section, element } = one
   const withId = (id: string): CibObject => ({
     section,
@@ -97,12 +121,36 @@ function identified(one: CibObject, old: Objects, named: Objects): CibObject {
   if (section === 'nodes') {
     const known = old.get(keyOf(one))
     if (known) return withId(idOf(known.element))
-    if (element.attributes.type === 'remote' && idOf(element)) return one
-    throw new ParseError(element, `the cluster has no ${keyOf(one)}; its nodes are those of corosync.conf`)
+    if (element.attributes.type === 'remote') return withId(idOfSatellite(element, listed))
+    const name = unameOf(element)
+    const hint = listed?.some(other => other.name === name) ? `. It is a satellite, so write: node ${name}:remote` : ''
+    throw new ParseError(element, `the cluster has no ${keyOf(one)}; its nodes are those of corosync.conf${hint}`)
   }
   if (!optionSections.includes(section) || idOf(element) || element.attributes['id-ref']) return one
   const first = [...old].find(([key, other]) => other.section === section && !named.has(key) && !isState(other))
   return withId(first?.[0] ?? `${section}-options`)
+}
+
+function idOfSatellite(element: Element, listed: SatelliteRules['listed']): string {
+  const [name, given] = [unameOf(element), idOf(element)]
+  const byName = listed?.find(one => one.name?.toLowerCase() === name.toLowerCase())
+  const byId = listed?.find(one => String(one.node) === given)
+  if (byName && given !== '' && given !== name && byName !== byId)
+    throw new ParseError(
+      element,
+      `in corosync.conf, the satellite ${name} has the nodeid ${byName.node}, and not ${given}`,
+    )
+  if (byName) return String(byName.node)
+  if (byId?.name !== undefined)
+    throw new ParseError(
+      element,
+      `in corosync.conf, the nodeid ${given} belongs to the satellite ${byId.name}, and not to ${name}`,
+    )
+  if (given !== '') return given
+  throw new ParseError(
+    element,
+    `corosync.conf names no satellite ${name}: add it there and reload, or give its nodeid, as in node 101: ${name}:remote`,
+  )
 }
 
 /** A text may name a value that an agent has written. With the id of that pair, it counts as running state too. */
@@ -165,6 +213,10 @@ function withKept(object: Element, set: Element, pair: Element): Element {
 /** What stays of an object that the text does not define. */
 function remainderOf(one: CibObject, defined: Objects, context: Context): CibObject | undefined {
   const { section, element } = one
+  if (satelliteIdOf(element) !== undefined && context.satellites !== 'kept') {
+    if (context.satellites === 'deleted') return undefined
+    context.notes.push(`the satellite ${unameOf(element)} stays, although the text lacks it. --allow-delete removes it`)
+  }
   if (section === 'nodes' || isEmptySet(one) || (isState(one) && namesIn(element).every(id => defined.has(id))))
     return one
   if (!optionSections.includes(section) || within(element, 'rule')) return undefined

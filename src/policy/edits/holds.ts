@@ -3,11 +3,11 @@
 
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { documentOf, resolved, resolvedChildren } from '../document.ts'
+import { isRestartSet } from '../restart-marks.ts'
 import { WrongRequest } from '../wrong-request.ts'
 import { authorOf, isOverridden, plainValue, withOverride } from './authorship.ts'
 import { type Hold, resourceHolds } from './hold-values.ts'
 import { keepingBans } from './kept-bans.ts'
-import { isRestartSet } from './roles.ts'
 import { asWrittenBy } from './running-state.ts'
 import { type Lineage, outermostCovering, type Succession, successionsBetween, withTemplate } from './succession.ts'
 import { idOf, membersOf } from './tree.ts'

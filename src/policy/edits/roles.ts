@@ -2,6 +2,7 @@ import { stopped } from '../../../gen/policy/state.ts'
 import { readRole } from '../../formats/cib/data-types.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import { elementsAt } from '../elements.ts'
+import { isRestartBan, isRestartSet } from '../restart-marks.ts'
 import { WrongRequest } from '../wrong-request.ts'
 import { instancesOf } from './instances.ts'
 import { manualConstraints, type Placement, withLocation, withoutConstraints } from './placement.ts'
@@ -94,14 +95,6 @@ export function heldByRestart(root: Element): readonly string[] {
   return [
     ...new Set([...held(within(root, 'configuration', 'resources')), ...bans.map(one => one.attributes.rsc ?? '')]),
   ]
-}
-
-export function isRestartSet(set: Element): boolean {
-  return set.name === 'meta_attributes' && idOf(set).startsWith('cli-restart-')
-}
-
-function isRestartBan(constraint: Element): boolean {
-  return idOf(constraint).startsWith('cli-ban-for-restart-')
 }
 
 function isDisabled(resource: Element): boolean {

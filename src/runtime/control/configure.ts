@@ -12,10 +12,10 @@ import { usableKnet } from '../ring/knet/settings.ts'
 /** The values of a machine's `config` fields, by name. An unset option is `null`. */
 export type MachineConfig = Readonly<Record<string, Value>>
 
-/** The group with views that a node takes part in (`spec/groups/views.mu`). */
-export interface ViewGroup {
-  /** 1 to 114 bytes of UTF-8; the same on all nodes that take part. */
-  readonly group: string
+/** The groups with views that a node takes part in (`spec/groups/views.mu`). */
+export interface ViewGroups {
+  /** The configured groups, each of 1 to 114 bytes of UTF-8. The last is the filter's first group. */
+  readonly groups: readonly string[]
   /** The participating nodes, if not all nodes of the ring participate. The list must be the same on each of them. */
   readonly participants?: readonly NodeId[]
 }
@@ -28,18 +28,19 @@ export type Promises = 'Manual' | 'Corosync31'
 /**
  * Maps the options of a corosync.conf to the configurations of the machines in `spec/`. The machines themselves derive further values
  * and reject contradictions (`require`). Real nodes synchronise their services after each membership change (`Synchronised`). Without
- * `views`, the node has no group with views.
+ * `views`, the node has only the groups with views that applications open.
  */
 export function machineConfigs(
   conf: CorosyncConf,
   speaking: Speaking = 'Synchronised',
   promises: Promises = 'Manual',
-  views?: ViewGroup,
+  views?: ViewGroups,
 ): Readonly<
   Record<'Evs' | 'Totempg' | 'Replicator' | 'Sync' | 'Cpg' | 'Votequorum' | 'Views' | 'ViewFilter', MachineConfig>
 > {
   const { totem, quorum, nodes } = conf
   const participants = views?.participants ? setOf(views.participants) : null
+  const groups = (views?.groups ?? []).map(name => latin1(groupBytes(name) as Buffer))
   return {
     Evs: {
       peers: setOf(nodes.map(node => node.id)),
@@ -77,9 +78,22 @@ export function machineConfigs(
       expectedVotesTracking: quorum.expectedVotesTracking,
       promises,
     },
-    Views: { group: views ? latin1(groupBytes(views.group) as Buffer) : null, underWay: 2 ** 20 },
+    Views: {
+      group: groups.at(-1) ?? null,
+      further: setOf(groups.slice(0, -1)),
+      opens: true,
+      listed: participants ?? setOf([]),
+      underWay: 2 ** 20,
+    },
     // With two_node, both halves may be quorate at once. No process is present until a client joins.
-    ViewFilter: { enabled: views !== undefined, participants, present: false, uniqueQuorum: !quorum.twoNode },
+    ViewFilter: {
+      enabled: groups.length > 0,
+      firstName: groups.at(-1) ?? '',
+      opens: true,
+      participants,
+      present: false,
+      uniqueQuorum: !quorum.twoNode,
+    },
   }
 }
 
@@ -141,7 +155,7 @@ export function configureFromConf(
   stack: Stack,
   self: NodeId,
   promises: Promises = 'Manual',
-  views?: ViewGroup,
+  views?: ViewGroups,
 ): { readonly node: Node } | { readonly refused: readonly string[] } {
   const synchronised = stack.machines.some(machine => machine.name === 'Sync')
   return configureNode(stack, self, machineConfigs(conf, synchronised ? 'Synchronised' : 'AtOnce', promises, views))

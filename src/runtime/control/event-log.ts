@@ -4,7 +4,7 @@ import type { TracesStatus } from '../../trace/rechecks.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
 import { describeViewEvent, type ViewEvent } from '../groups/view-names.ts'
-import { type ViewStatus, viewStatus } from '../groups/view-status.ts'
+import { groupOfKey, type ViewStatus, viewStatus, viewStatuses } from '../groups/view-status.ts'
 import type { Severity } from '../host/log.ts'
 import { ringName } from '../ring/ring-name.ts'
 import type { LinkStatus } from '../ring/udp.ts'
@@ -26,8 +26,10 @@ export interface Status {
   readonly expectedVotes?: number
   readonly quorum?: number
   readonly totalVotes?: number
-  /** Absent when the node has no group with views. */
+  /** The group of the last `--views`. */
   readonly views?: ViewStatus
+  /** All groups with views in which the node takes part at present. Absent if there is none. */
+  readonly viewGroups?: readonly ViewStatus[]
   /** The parent of each satellite, or `null`. Absent if there are no satellites. */
   readonly satellites?: Readonly<Record<string, NodeId | null>>
   /** Over knet: each link to each peer. */
@@ -98,7 +100,9 @@ export function createEventLogger(
     ...['CfgAnswered', 'ShutdownProposed', 'ReloadOrdered', 'KeyChangeOrdered', 'KillOrdered', 'ShutdownOrdered'],
     ...['ShutdownAnnounced', 'ShutdownVetoed'],
     // For the operator who asked, and for resources on satellites.
-    ...['SatellitesSteered', 'Linked', 'Unlinked', 'Prepare', 'GraceExpired'],
+    ...['SatellitesSteered', 'Linked', 'Unlinked', 'Prepare', 'GraceExpired', 'PromisesChanged'],
+    // For operators' requests to a ticket member.
+    ...['MemberCalled', 'MemberAnswered'],
     // These are for clients of process groups.
     ...['CpgAnswer', 'CpgDeliver', 'CpgConfchg', 'CpgTotemConfchg'],
     // And these for the process of a group with views.
@@ -121,7 +125,11 @@ export function createEventLogger(
       const absent = now.total >= now.quorum ? awaited([...now.members]) : []
       return `not quorate: ${votes}${absent.length > 0 ? `; wait_for_all waits for ${absent.join(', ')}` : ''}`
     },
-    Published: fields => describeViewEvent((fields as { readonly event: ViewEvent }).event),
+    Published: fields => {
+      const { event, group } = fields as { readonly event: ViewEvent; readonly group: string }
+      const text = describeViewEvent(event)
+      return text === undefined || group === '' ? text : `group ${JSON.stringify(groupOfKey(node, group))}: ${text}`
+    },
     Adopted: fields => {
       const { satellite, parent } = fields as { readonly satellite: NodeId; readonly parent: NodeId }
       return parent === node.self ? `adopted satellite ${satellite}` : undefined
@@ -149,13 +157,14 @@ export function createEventLogger(
       }
     },
     status: state => {
-      const views = viewStatus(node, state)
+      const [views, viewGroups] = [viewStatus(node, state), viewStatuses(node, state)]
       const phase = node.stack.machines.map((_, i) => state[i]?.phase).find(one => one !== undefined)
       return {
         ...(phase !== undefined && { phase }),
         ...(regular && { ring: ringName(regular.ring), members: [...regular.members] }),
         ...(regular && currentVotes(node, state)),
         ...(views && { views }),
+        ...(viewGroups.length > 0 && { viewGroups }),
       }
     },
   }

@@ -1,4 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs'
+import { homedir } from 'node:os'
 import path from 'node:path'
 import { controlPath } from './control.ts'
 
@@ -8,6 +9,26 @@ export type DaemonKind = keyof typeof systemFolders
 
 /** Where a daemon with `--config` and without `--state` keeps its state. */
 const local = '.muster'
+
+/** The existing folders of an installed daemon of this kind. A satellite has those of a node, or one of an earlier release. */
+export function installedFolders(kind: DaemonKind): readonly string[] {
+  return [systemFolders[kind], ...(kind === 'node' ? earlierSatelliteFolders() : [])].filter(one => existsSync(one))
+}
+
+/**
+ * Up to release 0.5.0 a satellite had no unit, and kept its state below its working folder. That is `/` for a unit of the operator's own,
+ * and usually the home folder otherwise.
+ */
+export function earlierSatelliteFolders(): readonly string[] {
+  return [...new Set(['/', homedir()])].flatMap(base => {
+    const parent = path.join(base, local)
+    try {
+      return readdirSync(parent).flatMap(name => (/^satellite-\d+$/.test(name) ? [path.join(parent, name)] : []))
+    } catch {
+      return []
+    }
+  })
+}
 
 /**
  * Finds the state folder for a command without `--state`: that of the only daemon below `.muster`, or else that of the first installed
@@ -19,8 +40,9 @@ export function stateFolder(kinds: readonly DaemonKind[]): { readonly state: str
     .filter(folder => existsSync(controlPath(folder)))
     .sort()
   const installed = kinds.map(kind => systemFolders[kind])
-  // Test the folder, not the socket, so that a user without access to it gets a permission error.
-  const state = found[0] ?? installed.find(folder => existsSync(folder))
+  // A folder counts without its socket too, so that a user without access to it gets a permission error.
+  const present = kinds.flatMap(installedFolders)
+  const state = found[0] ?? present.find(folder => existsSync(controlPath(folder))) ?? present[0]
   if (state !== undefined && found.length <= 1) return { state }
   const which =
     found.length > 1 ? `found ${found.join(', ')}` : `there is no node in ${[local, ...installed].join(' or ')}`

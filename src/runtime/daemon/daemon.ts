@@ -108,7 +108,7 @@ export async function startDaemon(
   }
 
   function answer(request: Request, client: number): Json | Promise<Json> {
-    if (phase === 'starting') return { error: 'the node is starting' }
+    if (phase === 'starting') return { error: 'the node is starting', result: 'TryAgain' }
     const handler = handlers[request.do]
     if (!handler) return { error: unanswered(request) }
     const answered = tryToReport(log, () => ({ json: handler(request as never, client) }))

@@ -32,6 +32,7 @@ export const reasons: Readonly<Record<string, string>> = {
   Behind: 'behind',
   Unfenced: 'unfenced',
   Nobody: 'nobody',
+  Superseded: 'superseded',
 }
 
 /** Why a process with state was evicted (`Cause`). */

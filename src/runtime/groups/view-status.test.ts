@@ -12,7 +12,7 @@ import { signalDispatcher } from './listeners.ts'
 import { type ViewStatus, viewStatus } from './view-status.ts'
 
 const { corosync } = await shipped()
-const join = rec({ kind: 'ViewJoin', client: 7, group: 'db', view: null })
+const join = rec({ kind: 'ViewJoin', client: 7, group: 'db', view: null, opens: false })
 
 /** Simulates whole nodes with a group with views, and collects their log lines about it. */
 function cluster(ids: readonly NodeId[]) {

@@ -48,7 +48,8 @@ function service(underWay = 10_000, group: string | null = 'g') {
 
 const viewId = (seq: number, generation = 1) =>
   rec({ lineage: rec({ ring: rec({ rep: 1, seq }), round: 0 }), generation })
-const join = (client: number, view: Value = null, group = 'g') => rec({ kind: 'ViewJoin', client, group, view })
+const join = (client: number, view: Value = null, group = 'g') =>
+  rec({ kind: 'ViewJoin', client, group, view, opens: false })
 const leave = (client: number) => rec({ kind: 'ViewLeave', client })
 const send = (client: number, body = 'x', size = body.length) => rec({ kind: 'ViewSend', client, body, size })
 const result = (all: readonly Any[]) => all.find(one => one.kind === 'ViewAnswer')?.result

@@ -1,5 +1,5 @@
 import type { Named, NodeId } from '../../core/machine.ts'
-import type { Node, NodeStep } from '../../core/stack.ts'
+import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import { groupBytes } from '../../formats/group-name.ts'
 import { latin1 } from '../../formats/totem/payload.ts'
@@ -9,8 +9,9 @@ import { ringName } from '../ring/ring-name.ts'
 import { type Answer, refusalOf, submitAll } from './answers.ts'
 import type { Listener } from './listeners.ts'
 import { causes, reasons, type Stamp, type View, type ViewEvent, type ViewId, viewName } from './view-names.ts'
+import { keyOfClient, keyOfGroup } from './view-status.ts'
 
-/** Connects this node's process in the group with views to `spec/groups/views.mu`. */
+/** Connects this node's processes in groups with views to `spec/groups/views.mu`. */
 export interface Views extends Listener {
   /** Answers a client's request. The events that it causes are sent to the affected client. */
   readonly ask: (client: number, request: ViewRequest) => Json
@@ -22,6 +23,7 @@ export interface Views extends Listener {
 
 interface ViewPorts {
   readonly node: Node
+  readonly state: () => NodeState
   /** Sends a signal to the node, whose step is observed before this returns. Returns `false` if no machine handles it. */
   readonly sendSignal: (signal: Named) => boolean
   /** Sends a client one line, given without its newline. */
@@ -39,7 +41,7 @@ interface Outcome {
   refusal?: string
 }
 
-export function createViews({ node, sendSignal, sendLine }: ViewPorts): Views {
+export function createViews({ node, state, sendSignal, sendLine }: ViewPorts): Views {
   const filter = node.stack.machines.findIndex(one => one.name === 'ViewFilter')
   let pending: Outcome | undefined
 
@@ -52,14 +54,20 @@ export function createViews({ node, sendSignal, sendLine }: ViewPorts): Views {
   }
 
   /** Names the partition with this node as the one that continues. `ViewFilter` decides whether that is allowed. */
-  function nameWinner(winner: NodeId): Json {
-    const outcome = submit(rec({ kind: 'Name', winner }))
+  function nameWinner(winner: NodeId, group: string): Json {
+    const outcome = submit(rec({ kind: 'Name', winner, group }))
     if (!outcome) return noViews
     return outcome.refusal === undefined ? { result: 'Ok' } : { error: outcome.refusal }
   }
 
   function ask(client: number, request: ViewRequest): Json {
-    if (request.do === 'view-name') return nameWinner(request.node)
+    if (request.do === 'view-name') {
+      const { group } = request
+      return nameWinner(
+        request.node,
+        group === undefined ? keyOfClient(node, state(), client) : keyOfGroup(node, group),
+      )
+    }
     if (request.do !== 'view-send') return answer(signalOf(client, request))
     return submitAll(request.bodies, body => answer(rec({ kind: 'ViewSend', client, body, size: body.length })))
   }
@@ -108,6 +116,7 @@ function signalOf(client: number, request: Exclude<ViewRequest, { readonly do: '
         client,
         group: latin1(groupBytes(request.group) as Buffer),
         view: view ? rec(view) : null,
+        opens: request.open === true,
       })
     }
     case 'view-leave':

@@ -149,9 +149,9 @@ export const satellites: NodeService = ({ daemon, host, peers, parent, reloads }
   ]
 }
 
-export const groups: NodeService = ({ node, daemon: { sendLine, deliver }, host: { sendSignal } }) => [
+export const groups: NodeService = ({ node, daemon: { sendLine, deliver }, host: { sendSignal, state } }) => [
   groupService(createGroups({ sendSignal, sendLine, deliver })),
-  viewService(createViews({ node, sendSignal, sendLine })),
+  viewService(createViews({ node, state, sendSignal, sendLine })),
 ]
 
 export const quorum: NodeService = ring => [quorumService(ring.quorum)]

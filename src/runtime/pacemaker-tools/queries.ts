@@ -1,5 +1,5 @@
 /** Pacemaker's tools that Muster does not implement, and that can work on a CIB file. */
-export const fileTools: readonly string[] = ['crm_shadow', 'crm_simulate', 'crm_ticket', 'crm_verify']
+export const fileTools: readonly string[] = ['crm_shadow', 'crm_simulate', 'crm_verify']
 
 /** Pacemaker's own copy of the CIB, which is outdated while a node of Muster runs the resources. */
 export const pacemakersCib = '/var/lib/pacemaker/cib/cib.xml'

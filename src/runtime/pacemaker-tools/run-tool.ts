@@ -7,6 +7,7 @@ import { crmAttribute, crmMaster } from './crm-attribute.ts'
 import { crmMon } from './crm-mon.ts'
 import { crmNode } from './crm-node.ts'
 import { crmResource } from './crm-resource.ts'
+import { crmTicket } from './crm-ticket.ts'
 import { crmadmin } from './crmadmin.ts'
 import { dlmStonith } from './dlm-stonith.ts'
 import { exit, ToolError } from './exit.ts'
@@ -21,6 +22,7 @@ const tools: Readonly<Record<ToolName, Tool>> = {
   crm_mon: crmMon,
   crm_node: crmNode,
   crm_resource: crmResource,
+  crm_ticket: crmTicket,
   crmadmin,
   dlm_stonith: dlmStonith,
   stonith_admin: stonithAdmin,

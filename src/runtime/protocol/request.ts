@@ -75,12 +75,12 @@ export type GroupRequest =
 
 /** The requests of a process in a group with views. `view-name` comes from an operator or a fencing agent. */
 export type ViewRequest =
-  /** `remembers` is the view to which the process's state belongs. Without it, the process has no state. */
-  | { readonly do: 'view-join'; readonly group: string; readonly remembers?: RememberedView }
+  /** `remembers` is the view to which the process's state belongs. Without it, the process has no state. With `open`, the group need not be configured. */
+  | { readonly do: 'view-join'; readonly group: string; readonly remembers?: RememberedView; readonly open?: boolean }
   | { readonly do: 'view-leave' }
   | { readonly do: 'view-send'; readonly bodies: readonly string[] }
   /** Names the partition with this node as the one that continues. */
-  | { readonly do: 'view-name'; readonly node: NodeId }
+  | { readonly do: 'view-name'; readonly node: NodeId; readonly group?: string }
 
 /** A lineage is named by the ring and the exchange in which it began. */
 interface RememberedView {
@@ -135,10 +135,10 @@ const allowedFields: Readonly<Record<string, readonly string[]>> = {
   join: ['do', 'group', 'pid'],
   leave: ['do'],
   send: ['do', 'bodies'],
-  'view-join': ['do', 'group', 'remembers'],
+  'view-join': ['do', 'group', 'remembers', 'open'],
   'view-leave': ['do'],
   'view-send': ['do', 'bodies'],
-  'view-name': ['do', 'node'],
+  'view-name': ['do', 'node', 'group'],
   quorum: ['do'],
   watch: ['do'],
   'set-expected': ['do', 'votes'],
@@ -269,10 +269,11 @@ function readSend(verb: 'send' | 'view-send', { bodies }: Record<string, unknown
   return { do: verb, bodies: bodies.map(body => Buffer.from(body as string, 'base64').toString('latin1')) }
 }
 
-function readViewJoin({ group, remembers }: Record<string, unknown>, bad: Bad): Request | BadRequest {
+function readViewJoin({ group, remembers, open = false }: Record<string, unknown>, bad: Bad): Request | BadRequest {
   const wrong = groupNameError(group, longestViewGroup)
   if (wrong !== undefined) return bad(wrong, 'group')
-  const join = { do: 'view-join', group: group as string } as const
+  if (typeof open !== 'boolean') return bad('"open" must be true or false', 'open')
+  const join = { do: 'view-join', group: group as string, ...(open && { open }) } as const
   if (remembers === undefined) return join
   if (typeof remembers !== 'object' || remembers === null || Array.isArray(remembers))
     return bad('"remembers" must be a view: its lineage and its generation', 'remembers')
@@ -288,9 +289,11 @@ function readViewJoin({ group, remembers }: Record<string, unknown>, bad: Bad): 
   return { ...join, remembers: { ring, round: Number(round), generation: generation as number } }
 }
 
-function readViewName({ node }: Record<string, unknown>, bad: Bad): Request | BadRequest {
+function readViewName({ node, group }: Record<string, unknown>, bad: Bad): Request | BadRequest {
   if (!isNumber32(node)) return bad('a node id must be an integer from 1 to 4294967295', 'node')
-  return { do: 'view-name', node }
+  if (group === undefined) return { do: 'view-name', node }
+  const wrong = groupNameError(group, longestViewGroup)
+  return wrong === undefined ? { do: 'view-name', node, group: group as string } : bad(wrong, 'group')
 }
 
 /** `on`, `granted` and `standby` are booleans, `until` is a time, and all other fields are non-empty strings. */

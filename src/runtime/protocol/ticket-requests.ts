@@ -2,7 +2,7 @@ import { flag, integer, nullable, optional, text, type Verbs } from './fields.ts
 
 const ticket = text('a ticket name')
 
-/** An operator's requests to a site or an arbitrator. */
+/** An operator's requests to a site or an arbitrator. A cluster node passes those that begin with `ticket-` to its site's member. */
 export const ticketVerbs = {
   'ticket-list': {},
   'ticket-grant': { ticket, immediate: optional(flag) },
@@ -19,6 +19,13 @@ export const ticketVerbs = {
   },
   /** A booth member's request to its local cluster node. */
   'resources-site': {},
+  /** A booth member introduces itself to that node. `control` is its own socket. */
+  'resources-member': { ticket, control: text('a path') },
+  /** An operator's change of a ticket that has no member. `unmanage` states that it no longer has one. */
+  'resources-ticket-by-hand': {
+    ticket,
+    action: text('grant, revoke, standby, activate or unmanage', /^(?:grant|revoke|standby|activate|unmanage)$/),
+  },
   /** Replicates a ticket's resources to the other sites. */
   'ticket-replicate': { ticket, dryRun: optional(flag), force: optional(flag) },
 } satisfies Verbs

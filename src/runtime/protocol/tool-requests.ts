@@ -8,6 +8,7 @@ export const toolNames = [
   'crm_mon',
   'crm_node',
   'crm_resource',
+  'crm_ticket',
   'crmadmin',
   'dlm_stonith',
   'stonith_admin',

@@ -31,7 +31,7 @@ const recordedOnly: ActionResult = { status: statuses.done, code: codes.ok }
 export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
   const { cluster, here } = context
   const calls = createCalls(cluster, here)
-  const runner = jobRunner(context, calls, inherited, 'settles')
+  const runner = jobRunner(context, calls, inherited, () => true)
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     FirstCib: () => inherited?.announce(),
@@ -44,12 +44,12 @@ export function jobs(context: ResourceContext, inherited?: Inheritance): Jobs {
   return { ...combineListeners([{ handlerFor: kind => signalHandlers[kind] }, runner]), close: runner.close }
 }
 
-/** Runs the jobs of the machine `Executor`. With `never settles`, an agent that expects settling stops gets no notice of a local start. */
+/** Runs the jobs of the machine `Executor`. Unless a stop `canSettle`, an agent that expects settling stops gets no notice of a local start. */
 export function jobRunner(
   { executor, sendSignal, log, system }: Omit<ResourceContext, 'cluster' | 'here'>,
   calls: AgentCalls,
   inherited: Inheritance | undefined,
-  stops: 'settles' | 'never settles',
+  canSettle: (stop: Job) => boolean,
 ): Jobs {
   const throttle = createThrottle(executor.run, system.clock, system.cores)
   const metadataOf = agentMetadata(executor)
@@ -104,13 +104,13 @@ export function jobRunner(
       if (!repeatsAsRecorded(job, ended.status, ended.code)) return report(job, configured, ended)
     }
     const { operation: called, delay } = old ? { operation: old, delay: 0 } : calls.callOf(job, notice)
-    const omitNotice = stops === 'never settles' && notice?.planned === 'Local' && (await metadataOf(called)).settles
+    const omitNotice = notice?.planned === 'Local' && !canSettle(job) && (await metadataOf(called)).settles
     const operation = omitNotice ? withoutNotice(called) : called
     inherited?.note(job, operation)
     const action = job.task === 'reload-agent' ? { action: (await metadataOf(operation)).reload } : undefined
     const [ended, settling] = await Promise.all([
       job.task === 'expect' ? recordedOnly : throttle.run({ ...operation, ...action }, delay),
-      stops === 'settles' && notice?.planned === 'Local' && metadataOf(operation).then(one => one.settles),
+      notice?.planned === 'Local' && canSettle(job) && metadataOf(operation).then(one => one.settles),
     ])
     if (settling) sendSignal(rec({ kind: 'Settles', job }))
     report(job, operation, ended)

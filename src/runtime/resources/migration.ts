@@ -16,6 +16,7 @@ export function withCurrentCib(stored: Stored): Stored | string {
     ...now,
     CibStore: { ...now.CibStore, recordedHome, recordedCommit, recordedNames },
     Controller: { deletions: [], ...now.Controller },
+    Leases: { managedTickets: [], ...now.Leases },
     FenceScheduler: { storedCalls: [], ...now.FenceScheduler },
   }
 }

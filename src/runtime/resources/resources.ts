@@ -45,6 +45,7 @@ import { safeguards } from './safeguards.ts'
 import { sbdNodes } from './sbd-nodes.ts'
 import { siteRequests } from './site-requests.ts'
 import { storageChecks } from './storage.ts'
+import { ticketRequests } from './tickets/requests.ts'
 import { timeZoneLog } from './time-zone.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
@@ -120,6 +121,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const requests = createRequests({ ...options, beforeChange: attributes.revealFor }, context)
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
+  const tickets = ticketRequests(options, context, requests.order)
   const actions = actionCounts(context)
   const confirmations = roleConfirmations(
     { self: node.self, controller, order: requests.order, forget: record.forget },
@@ -176,6 +178,7 @@ export function createResources(options: ResourcesOptions): Resources {
       self: node.self,
       clock,
       cluster,
+      satellites: () => machineState(node, state(), 'RemoteNodes'),
       document: () => configurationOf(cluster())?.document,
       send: alerts.send,
     }),
@@ -190,6 +193,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...manual.requests,
     ...confirmations.requests,
     ...operator.requests,
+    ...tickets.requests,
     'resources-actions': () => ({ actions: actions.list() }) as unknown as Json,
   }
 
@@ -205,6 +209,7 @@ export function createResources(options: ResourcesOptions): Resources {
       fencing(context, sbd.agreed),
       manual,
       confirmations,
+      tickets,
       ...reports.map(one => reporting(log, one)),
     ]),
     requests: options.withTools?.(handlers, requests, options, context) ?? handlers,

@@ -36,6 +36,8 @@ export interface Cib {
   readonly survey?: () => Promise<Survey>
   /** Reads the node's shutdown record for this ticket, unless the node has started again since. */
   readonly shutdown?: (ticket: string) => Shutdown | null
+  /** Tells a Muster node that the member at this control socket manages the ticket. */
+  readonly introduce?: (ticket: string, control: string) => Promise<unknown>
   /** Sets a cluster property. */
   readonly store?: (name: string, value: string) => Promise<unknown>
 }

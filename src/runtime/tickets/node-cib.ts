@@ -33,6 +33,10 @@ export function nodeCib(
       const nodes = { members: setOf(members), configured: setOf(configured) }
       return { ...rest, partition: rec({ ...nodes, quorate, fencing, needsQuorum, maintenance }) }
     },
+    introduce: (ticket, own) => {
+      const request = { do: 'resources-member', ticket, control: own }
+      return ask(control, request)
+    },
     shutdown: ticket => readShutdown(folder, ticket, system),
     store: (name, value) => {
       const request = { do: 'cib-attribute', section: 'crm_config', set: propertySet, name, value }

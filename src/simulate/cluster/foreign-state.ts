@@ -47,7 +47,10 @@ export function plantForeignState(world: World, machine: Machine, twin: boolean)
       recordedHome: rec({ ...replicator.home, firstCib: 'other', ...(!twin && { keys: setOf(['other']) }) }),
     },
     Controller: { seen: mapOf(members.map(({ id }) => [id, ring.seq] as const)), deletions: setOf([]) },
-    Leases: { revoked: mapOf(site.tickets.map(name => [name, rec({ ring, index: 0 })] as const)) },
+    Leases: {
+      revoked: mapOf(site.tickets.map(name => [name, rec({ ring, index: 0 })] as const)),
+      managedTickets: setOf([]),
+    },
   }
   const { stack } = host.node
   const state = host.state().map((one, i) => ({ ...one, ...foreign[stack.machines[i]?.name ?? ''] }))

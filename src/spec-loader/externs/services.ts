@@ -98,7 +98,8 @@ function encoded(payload: Any): string {
     case 'GroupMcast':
       return groupMcastText(payload.group, payload.pid, payload.body) ?? service(cpgMessage(payload))
     case 'FilterMcast':
-      return service(viewMessage(payload.group, payload.message))
+    case 'OpenedMcast':
+      return service(viewMessage(payload))
     default:
       return service(cpgMessage(payload))
   }

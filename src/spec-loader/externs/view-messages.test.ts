@@ -37,6 +37,7 @@ const message: fc.Arbitrary<Value> = fc.oneof(
   report.map(one => rec({ kind: 'State', report: one })),
   stamp.map(at => rec({ kind: 'Ready', at })),
   fc.record({ at: stamp, winner: node }).map(one => rec({ kind: 'Named', ...one })),
+  fc.record({ at: stamp, nodes, witnessed: fc.boolean() }).map(one => rec({ kind: 'Down', ...one })),
   fc.constant(rec({ kind: 'Enters' })),
   counted.map(incarnation => rec({ kind: 'Leaves', incarnation })),
   fc.record({ view: id, body: fc.uint8Array({ maxLength: 3_000 }) }).map(one => {
@@ -44,9 +45,14 @@ const message: fc.Arbitrary<Value> = fc.oneof(
   }),
 )
 const name = fc.string({ minLength: 1, maxLength: 20 }).filter(text => !text.includes('\0'))
-const payload = fc.record({ group: name, message }).map(one => {
-  return rec({ kind: 'FilterMcast', group: latin1(Buffer.from(one.group)), message: one.message })
-})
+const payload = fc
+  .record({ group: name, message, participants: fc.option(nodes) })
+  .map(({ message, participants, ...one }) => {
+    const group = latin1(Buffer.from(one.group))
+    return participants
+      ? rec({ kind: 'OpenedMcast', group, participants, message })
+      : rec({ kind: 'FilterMcast', group, message })
+  })
 
 /** Helpers that extract a filter's bytes from a multicast to its group, and wrap bytes in one. */
 function dataOf(sent: string): Uint8Array {

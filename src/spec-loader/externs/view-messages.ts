@@ -25,13 +25,17 @@ type Any = Rec & Record<string, any>
  *     Enters
  *     Leaves  incarnation 8
  *     App     id, body
+ *     Down    stamp, nodes 2+, witnessed 1
  *     stamp   rep 4, sequence 8, round 4
  *     id      stamp, generation 8
  *     members count 2, each with node 4, incarnation 8
+ *
+ * A message of an opened group has the prefix: magic 2, `opened` 1, participants 2+. Releases before 0.6.0 ignore it.
  */
 const magic = 0x4d56
 const version = 1
-const kinds = ['', 'State', 'Ready', 'Named', 'Enters', 'Leaves', 'App'] as const
+const opened = 2
+const kinds = ['', 'State', 'Ready', 'Named', 'Enters', 'Leaves', 'App', 'Down'] as const
 const standings = ['Clean', 'Active', 'Evicted', 'Left'] as const
 const bits = { quorate: 1, steady: 2, view: 4, memory: 8 } as const
 const allBits = 15
@@ -43,19 +47,23 @@ const maxNodes = 384
 const maxCounter = 2 ** 48
 
 /** Encodes a view filter's message as a CPG multicast. Throws `Unsendable` if a number does not fit. */
-export function viewMessage(group: string, message: Rec): CpgMcast {
-  const data = encode(message as Any)
+export function viewMessage({ group, message, participants }: Any): CpgMcast {
+  const data = participants ? withParticipants(participants, encode(message)) : encode(message)
   return { kind: 'CpgMcast', group: viewPrefix + group, pid: 1, source: { nodeid: 0, conn: 0n }, data }
 }
 
 /** Decodes a multicast to such a group to one payload, or to none if its bytes are not a view filter's message. */
 export function viewPayloads({ group, data }: CpgMcast): Value[] {
-  const read = reading(() => ({ message: decode(data) }))
-  if ('refused' in read) return []
-  return [rec({ kind: 'FilterMcast', group: group.slice(viewPrefix.length), message: read.message })]
+  const read = reading(() => ({ payload: payloadOf(group.slice(viewPrefix.length), data) }))
+  return 'refused' in read ? [] : [read.payload]
 }
 
 // ---------------------------------------------------------------- writing
+
+function withParticipants(participants: SortedSet<number>, message: Uint8Array): Uint8Array {
+  const to = new PackedWriter(3 + sizeOfSet(participants) + message.byteLength, 'big').u16(magic).u8(opened)
+  return putSet(to, participants).raw(message).done()
+}
 
 function encode(message: Any): Uint8Array {
   const kind = kinds.indexOf(message.kind as (typeof kinds)[number])
@@ -79,6 +87,10 @@ function encode(message: Any): Uint8Array {
         .raw(body)
         .done()
     }
+    case 'Down':
+      return putSet(putStamp(begin(size.stamp + sizeOfSet(message.nodes) + 1), message.at), message.nodes)
+        .u8(message.witnessed ? 1 : 0)
+        .done()
     default:
       throw new TypeError(`filters have no ${message.kind}`)
   }
@@ -124,8 +136,15 @@ function putSet(to: PackedWriter, nodes: SortedSet<number>): PackedWriter {
 
 // ---------------------------------------------------------------- reading
 
-function decode(data: Uint8Array): Rec {
+function payloadOf(group: string, data: Uint8Array): Rec {
   const from = new PackedReader(data, 'big', 0)
+  if (data[2] !== opened) return rec({ kind: 'FilterMcast', group, message: decode(from) })
+  if (from.u16() !== magic) throw new Malformed('no message of a filter', 0)
+  from.u8()
+  return rec({ kind: 'OpenedMcast', group, participants: nodes(from), message: decode(from) })
+}
+
+function decode(from: PackedReader): Rec {
   if (from.u16() !== magic) throw new Malformed('no message of a filter', 0)
   if (from.u8() !== version) throw new Malformed('another version', 2)
   const kind = kinds[from.u8()]
@@ -147,6 +166,8 @@ function fieldsOf(kind: (typeof kinds)[number], from: PackedReader): Readonly<Re
       return { incarnation: counter(from) }
     case 'App':
       return { view: id(from), body: latin1(from.rest()) }
+    case 'Down':
+      return { at: stamp(from), nodes: nodes(from), witnessed: flag(from) }
     default:
       return {}
   }
@@ -189,10 +210,15 @@ function members(from: PackedReader): Value {
 
 function memory(from: PackedReader): Rec {
   const known = id(from)
+  const included = flag(from)
+  return rec({ view: known, members: nodes(from), included })
+}
+
+function flag(from: PackedReader): boolean {
   const at = from.offset
-  const included = from.u8()
-  if (included > 1) throw new Malformed('neither yes nor no', at)
-  return rec({ view: known, members: nodes(from), included: included === 1 })
+  const value = from.u8()
+  if (value > 1) throw new Malformed('neither yes nor no', at)
+  return value === 1
 }
 
 function nodes(from: PackedReader): Value {

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '358ab2107ae4b292d68f69ba7f3412f4e7b79399ce58a42e07c036e0e8bbbdf2',
+  hash: '28f5319e241e1317f2a8e82baf8b732ae75cc7bd869885e8ccdaa61a24afc55a',
   config: settings.fields,
   phases: [],
   state: rules.state,

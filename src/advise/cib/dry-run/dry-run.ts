@@ -16,7 +16,7 @@ import { nothingForcesRestart, outdatedDigest } from '../../../formats/cib/diges
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { documentOf } from '../../../policy/document.ts'
-import { idOf, unameOf, withSection } from '../../../policy/edits/tree.ts'
+import { idOf, nodesOf, unameOf, withSection } from '../../../policy/edits/tree.ts'
 import { grouped } from '../../../policy/lookup.ts'
 import { type PlacementChange, placementChanges } from '../../../report/placement-changes.ts'
 import { ignoredIn, ignoredText } from '../ignored.ts'
@@ -35,6 +35,8 @@ export interface Proposal {
   readonly cib?: Element
   /** The resources whose agents can reload the parameters that `cib` changes. */
   readonly reloads?: readonly string[] | undefined
+  /** The satellites that `cib` adds, and that have a parent. They report at once, so they are not fenced. */
+  readonly attached?: readonly string[]
   /** A CIB that applies only until the cluster is idle, as during a restart. */
   readonly interim?: Element
   /** Transient attributes of a node; `null` deletes one. */
@@ -75,7 +77,10 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
   const after = settled(
     withTransient(
       proposal.cib
-        ? withReloads(withLiveStatus(proposal.cib, live), new Set(proposal.reloads))
+        ? withReloads(
+            withOnline(withLiveStatus(proposal.cib, live), proposal.attached ?? []),
+            new Set(proposal.reloads),
+          )
         : withoutLocks(live, proposal),
       proposal,
     ),
@@ -112,6 +117,7 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
         ({ what, resource, nodes }) =>
           `The next event would also cause this: ${what} ${resource} (${nodes.join(', ')}).`,
       ),
+      ...(proposal.attached ?? []).map(name => `${name} is fenced if its daemon does not run resources.`),
       ...adopted.map(name => `${name} is still active, and only its node can tell whether it needs a restart.`),
       ...kept.map(name => `${name} stays active, although it is no longer configured.`),
     ],
@@ -157,6 +163,16 @@ function withLiveStatus(cib: Element, live: Element): Element {
     ...live,
     children: [...childrenOf(complete, 'configuration'), ...childrenOf(live, 'status').map(withDemotionsAsStarts)],
   }
+}
+
+function withOnline(root: Element, names: readonly string[]): Element {
+  const online = { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' }
+  const states = nodesOf(root)
+    .filter(one => names.includes(unameOf(one)))
+    .map(one => element('node_state', { id: idOf(one), uname: unameOf(one), ...online }))
+  return states.length === 0
+    ? root
+    : updating(root, ['status'], all => ({ ...all, children: [...all.children, ...states] }))
 }
 
 /** Pacemaker's scheduler does not compare the parameters of a demoted instance, whereas a node does. A start leaves the same role. */

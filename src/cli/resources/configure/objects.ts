@@ -23,6 +23,7 @@ interface Options extends ReviseOptions {
   readonly id?: string
   readonly score?: string
   readonly kind?: string
+  readonly lossPolicy?: string
 }
 
 type Command<Operands extends unknown[]> = (node: Ask, options: Options, ...operands: Operands) => Promise<number>
@@ -130,6 +131,11 @@ export const colocation: Command<[string, string]> = (node, options, dependent, 
 export const order: Command<[string, string]> = (node, options, first, then) => {
   const second = first.includes(':') && !then.includes(':') ? `${then}:start` : then
   return constrain(node, options, 'order', [then, 'after', first], [`${options.kind}:`, first, second])
+}
+
+export const ticket: Command<[string, string]> = (node, options, resource, name) => {
+  const policy = options.lossPolicy === undefined ? [] : [`loss-policy=${options.lossPolicy}`]
+  return constrain(node, options, 'rsc_ticket', [resource, 'needs', name], [`${name}:`, resource, ...policy])
 }
 
 export const unconstrain: Command<[string[]]> = (node, options, ids) =>

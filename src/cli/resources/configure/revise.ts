@@ -9,6 +9,7 @@ import { disabled } from '../../../policy/edits/roles.ts'
 import { devicesIn } from '../../../policy/edits/structure.ts'
 import { type Agreed, patchBetween, rebased, type Store, swapped } from '../../../policy/edits/swap.ts'
 import { type Edit, idOf, membersOf, withSection } from '../../../policy/edits/tree.ts'
+import { heldBackByTickets } from '../../../policy/held-by-tickets.ts'
 import { WrongRequest } from '../../../policy/wrong-request.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import { type Ask, cibIn, type NodeRequest, Unreachable } from '../../shared/live.ts'
@@ -126,7 +127,13 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
       ...(!expected.areOrdered &&
         expected.active.length > 0 && { interim: cibIn(printVerbatim(expected.active.reduce(disabled, before))) }),
     }),
-    unmet: (was, now) => created.flatMap(one => started(idOf(one))(was, now)),
+    unmet: (was, now) => {
+      const waiting = heldBackByTickets(
+        after,
+        new Set(Object.keys(now.tickets).filter(name => now.tickets[name] === 'granted')),
+      )
+      return created.flatMap(one => (waiting.has(idOf(one)) ? [] : started(idOf(one))(was, now)))
+    },
     warnings: (was, now) => stranded(was, { ...now, resources: now.resources.filter(one => !one.removed) }),
   }
   if (options.dryRun && emptied.length > 0) process.stderr.write(emptiedWarning(emptied))

@@ -21,6 +21,7 @@ import type { Edit } from '../../../policy/edits/tree.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import type { ResourcesStatus } from '../../../runtime/resources/status.ts'
 import type { Ask } from '../../shared/live.ts'
+import { listedSatellites } from '../added-satellites.ts'
 import { codes, Misuse, revisedText } from '../change.ts'
 import { Agents } from './agents.ts'
 import {
@@ -52,7 +53,7 @@ export async function show(node: Ask, options: TextOptions): Promise<number> {
 
 /** As diff(1), it exits with 1 if there is a difference. */
 export async function diff(node: Ask, options: TextOptions, file: string): Promise<number> {
-  const edit = await applying(node, file, 'file')
+  const edit = await applying(node, file, 'file', options)
   const before = await storedCib(node)
   const after = edit(before)
   const invalid = mistakeLines(schemaErrors(after, before), nameOf(file))
@@ -72,7 +73,7 @@ export async function diff(node: Ask, options: TextOptions, file: string): Promi
 export async function apply(node: Ask, options: TextOptions, file: string): Promise<number> {
   const revision = {
     summary: `apply ${path.basename(nameOf(file))}`,
-    edit: await applying(node, file, 'file'),
+    edit: await applying(node, file, 'file', options),
     file: nameOf(file),
   }
   return revise(node, { ...revision, confirm: confirming(options) }, options)
@@ -99,7 +100,7 @@ async function editUntilAccepted(node: Ask, opened: Element, file: string, optio
   if (spawnSync('sh', ['-c', `${editor} "$1"`, 'sh', file], { stdio: 'inherit' }).status !== 0)
     throw new Refusal(`the editor (${editor}) has failed, so nothing was changed`)
   try {
-    const revision = { summary: 'edit', edit: await applying(node, file, 'edit'), base: opened, file }
+    const revision = { summary: 'edit', edit: await applying(node, file, 'edit', options), base: opened, file }
     return await revise(node, { ...revision, confirm: confirming(options) }, options)
   } catch (error) {
     const isCorrectable = error instanceof Refusal || error instanceof Misuse
@@ -108,14 +109,15 @@ async function editUntilAccepted(node: Ask, opened: Element, file: string, optio
   }
 }
 
-async function applying(node: Ask, file: string, origin: Origin): Promise<Edit> {
+async function applying(node: Ask, file: string, origin: Origin, { allowDelete }: TextOptions): Promise<Edit> {
+  const satellites = { listed: await listedSatellites(node).catch(() => undefined), mayDelete: allowDelete }
   const agents = await new Agents(node).names().catch(() => undefined)
   const objects = positioned(file, () => readObjects(textIn(file), agents))
   // A failed command in a pipe leaves an empty text.
   if (objects.length === 0) throw new Misuse(`${nameOf(file)} defines nothing`)
   let isFirst = true
   return before => {
-    const { root, notes } = positioned(file, () => applied(before, objects, origin))
+    const { root, notes } = positioned(file, () => applied(before, objects, origin, satellites))
     if (isFirst) for (const note of notes) process.stderr.write(`note: ${note}\n`)
     isFirst = false
     return root

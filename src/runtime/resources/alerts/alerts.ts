@@ -1,28 +1,49 @@
-import type { Announce, Announced, AttributesAre, Cluster, Run } from '../../../../gen/cluster/messages.ts'
+import type {
+  Announce,
+  Announced,
+  AttributesAre,
+  Cluster,
+  RemoteFound,
+  RemoteRan,
+  Run,
+} from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import type { Prepare, RemoteNodesState } from '../../../../gen/cluster/remote-nodes.ts'
 import { optionsOf } from '../../../../gen/policy/unpack/options.ts'
 import type { Named, NodeId } from '../../../core/machine.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { Listener } from '../../groups/listeners.ts'
 import type { Clock } from '../../host/clock.ts'
-import { nameIn } from '../cluster.ts'
+import { entryIn, nameIn } from '../cluster.ts'
 import { instanceOf } from '../operations.ts'
 import { type Alert, alertsOf } from './configured.ts'
-import { type AlertEvent, changeEvents, fencingEvent, type Observed, resourceEvents } from './events.ts'
+import {
+  type AlertEvent,
+  changeEvents,
+  fencingEvent,
+  type Observed,
+  resourceEvents,
+  unreportedEvents,
+  withEarlierState,
+} from './events.ts'
 import type { AlertSender } from './sender.ts'
 
 interface AlertsOptions {
   readonly self: NodeId
   readonly clock: Clock
   readonly cluster: () => Cluster
+  readonly satellites: () => RemoteNodesState | undefined
   readonly document: () => Document | undefined
   readonly send: AlertSender['send']
 }
 
-/** Raises alerts from the controller's signals. Resource alerts are raised on the node that ran the action, all others on every node. */
-export function alerting({ self, clock, cluster, document, send }: AlertsOptions): Listener {
+/**
+ * Raises alerts from the controller's signals. Resource alerts are raised on the node that ran the action, or on the parent of that
+ * satellite. All others are raised on every node.
+ */
+export function alerting({ self, clock, cluster, satellites, document, send }: AlertsOptions): Listener {
   const began = new Map<string, number>()
-  const keyOf = (job: Job) => `${instanceOf(job)} ${job.task} ${job.interval}`
+  const keyOf = (node: NodeId, job: Job) => `${node} ${instanceOf(job)} ${job.task} ${job.interval}`
   let read: { readonly document: Document | undefined; readonly alerts: readonly Alert[] } | undefined
   let seen: Observed | undefined
   let written: Observed['written']
@@ -33,13 +54,31 @@ export function alerting({ self, clock, cluster, document, send }: AlertsOptions
     if (read.alerts.length > 0) for (const event of events()) send(read.alerts, event)
   }
 
+  const isParentOf = (node: NodeId): boolean => satellites()?.liaisons.get(node)?.parent === self
+
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
-    Run: signal => began.set(keyOf((signal as Run).job), clock.now()),
+    Run: signal => began.set(keyOf(self, (signal as Run).job), clock.now()),
     Announce: signal => {
       const { word } = signal as Announce
       if (word.kind !== 'Ran') return
-      const took = Math.round(clock.now() - (began.get(keyOf(word.job)) ?? 0))
+      const took = Math.round(clock.now() - (began.get(keyOf(self, word.job)) ?? 0))
       raise(() => resourceEvents(nameIn(cluster(), self), word.job, word.ending, took))
+    },
+    Prepare: signal => {
+      const { satellite, directive } = signal as Prepare
+      if (directive.kind === 'BeginJob') began.set(keyOf(satellite, directive.job), clock.now())
+    },
+    // The parent does not see the later runs of a recurring operation begin.
+    RemoteRan: signal => {
+      const { node, job, ending } = signal as RemoteRan
+      const took = Math.round(clock.now() - (began.get(keyOf(node, job)) ?? clock.now()))
+      began.delete(keyOf(node, job))
+      if (isParentOf(node)) raise(() => resourceEvents(nameIn(cluster(), node), job, ending, took))
+    },
+    RemoteFound: signal => {
+      const { node, own } = signal as RemoteFound
+      const before = seen && entryIn(seen, node)
+      if (before && isParentOf(node)) raise(() => unreportedEvents(before, own))
     },
     Announced: signal => {
       const { word, from } = signal as Announced
@@ -52,7 +91,8 @@ export function alerting({ self, clock, cluster, document, send }: AlertsOptions
       written = (signal as AttributesAre).written
     },
     RosterIs: () => {
-      const now = { ...cluster(), written }
+      // A satellite is between sessions after each new ring and each change of parameters. It is lost only after its grace period.
+      const now = withEarlierState({ ...cluster(), written }, seen, satellites()?.awaited.items ?? [])
       raise(() => changeEvents(seen, now))
       seen = now
     },

@@ -1,9 +1,12 @@
 import type { AttributeValue } from '../../../../gen/cluster/attribute-values.ts'
 import type { AttributesAre, Cluster } from '../../../../gen/cluster/messages.ts'
-import { type Ending, isProbe, type Job } from '../../../../gen/cluster/outcomes.ts'
+import { type Ending, isProbe, type Job, type Own } from '../../../../gen/cluster/outcomes.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
+import { statusPending } from '../../../../gen/policy/ocf.ts'
 import { infinity } from '../../../../gen/policy/scores.ts'
 import { emptyContext, merged } from '../../../../gen/policy/values.ts'
+import type { NodeId } from '../../../core/machine.ts'
+import { List, rec } from '../../../core/value.ts'
 import { decrypted } from '../../../trace/encrypted.ts'
 import { codeTexts, statuses } from '../agents/operation.ts'
 import { instanceOf } from '../operations.ts'
@@ -43,12 +46,43 @@ export function resourceEvents(node: string, job: Job, { status, code }: Ending,
   ]
 }
 
+/** The events of a satellite's operations that have ended between two sessions, and so appear only in its next report. */
+export function unreportedEvents(before: NodeEntry, { histories }: Own): AlertEvent[] {
+  if (!isMember(before)) return []
+  const resultsIn = (all: Own['histories'] | undefined) =>
+    new Map(
+      (all?.items ?? []).flatMap(({ outcomes, ...instance }) =>
+        outcomes.items
+          .filter(one => one.status !== statusPending)
+          .map(one => {
+            const key = [instanceOf(instance), one.task, one.interval, one.status, one.code, one.changed].join(' ')
+            return [key, { ...instance, ...one }] as const
+          }),
+      ),
+    )
+  const known = resultsIn(before.peer?.histories)
+  return [...resultsIn(histories)].flatMap(([key, one]) =>
+    known.has(key) ? [] : resourceEvents(before.name, one as unknown as Job, one as unknown as Ending, 0),
+  )
+}
+
 export function fencingEvent(node: string, by: string, action: string, done: boolean): AlertEvent {
   const desc = `Operation ${action} of ${node} by ${by}: ${done ? 'OK' : 'Error'}`
   return { kind: 'fencing', node, task: 'st_notify_fence', rc: done ? 0 : 1, desc }
 }
 
 export type Observed = Cluster & { readonly written?: AttributesAre['written'] | undefined }
+
+/** Gives these nodes the entries that they had `before`. */
+export function withEarlierState(now: Observed, before: Observed | undefined, ids: readonly NodeId[]): Observed {
+  if (!before || ids.length === 0) return now
+  const nodes = [...now.cib.nodes.items]
+  for (const id of ids) {
+    const [host, old] = [now.hosts.get(id), before.cib.nodes.items[before.hosts.get(id) ?? -1]]
+    if (host !== undefined && old) nodes[host] = old
+  }
+  return { ...now, cib: rec({ ...now.cib, nodes: new List(nodes) }) as Cluster['cib'] }
+}
 
 /** The membership and attribute events between two states of the CIB. */
 export function changeEvents(before: Observed | undefined, after: Observed): AlertEvent[] {

@@ -1,0 +1,172 @@
+// Written by `npm run gen` from spec/cluster/models/ticket-members.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, Site } from '../../../src/core/machine.ts'
+import { emptySet } from '../../../src/core/ops.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type Ask, AskShape, type Obey, ObeyShape, type Order } from '../../cluster/messages.ts'
+
+/** What a site knows of its ticket member, and tickets that an operator handles without one. */
+
+const file = 'spec/cluster/models/ticket-members.mu'
+
+/** An operator's commands. (spec/cluster/models/ticket-members.mu:13) */
+export type GiveTicket = Rec & { readonly kind: 'GiveTicket' }
+
+/** spec/cluster/models/ticket-members.mu:14 */
+export type TakeTicket = Rec & { readonly kind: 'TakeTicket' }
+
+/** spec/cluster/models/ticket-members.mu:15 */
+export type ActivateTicket = Rec & { readonly kind: 'ActivateTicket' }
+
+export const GiveTicketShape: RecordShape = { kind: 'record', name: 'GiveTicket', tag: true, fields: [] }
+
+export const TakeTicketShape: RecordShape = { kind: 'record', name: 'TakeTicket', tag: true, fields: [] }
+
+export const ActivateTicketShape: RecordShape = { kind: 'record', name: 'ActivateTicket', tag: true, fields: [] }
+
+const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
+const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
+
+export interface TicketOperatorConfig {}
+
+export interface TicketOperatorState {
+  /** The grant has been revoked since it was given. */
+  readonly taken: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type TicketOperatorGiven = Given<TicketOperatorConfig>
+type TicketOperatorReading = Reading<TicketOperatorConfig, TicketOperatorState>
+type TicketOperatorWork = Work<TicketOperatorConfig, TicketOperatorState>
+
+/** The state before `start`. */
+function fresh(): TicketOperatorState {
+  return {
+    taken: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: TicketOperatorState): Open<TicketOperatorState> {
+  return {
+    taken: state.taken,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<TicketOperatorWork> {
+  return match<string, Reaction<TicketOperatorWork>>(name)
+    .with('start', () => () => {})
+    .with('GiveTicket', () => x => onGiveTicket(x))
+    .with('TakeTicket', () => x => onTakeTicket(x))
+    .with('ActivateTicket', () => x => onActivateTicket(x))
+    .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/ticket-members.mu:22 */
+function onGiveTicket(x: TicketOperatorWork): void {
+  x.emit(Ask$({
+    kind: 'Ask',
+    id: 1,
+    order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: true, standby: false }),
+  }))
+}
+
+/** spec/cluster/models/ticket-members.mu:23 */
+function onTakeTicket(x: TicketOperatorWork): void {
+  x.emit(Ask$({
+    kind: 'Ask',
+    id: 2,
+    order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: false, standby: false }),
+  }))
+}
+
+/** spec/cluster/models/ticket-members.mu:24 */
+function onActivateTicket(x: TicketOperatorWork): void {
+  x.emit(Ask$({
+    kind: 'Ask',
+    id: 3,
+    order: SetTicketStandby$({ kind: 'SetTicketStandby', ticket: 'shop', on: false }),
+  }))
+}
+
+/** spec/cluster/models/ticket-members.mu:25 */
+function onObey(x: TicketOperatorWork, { order, from: from2 }: Obey): void {
+  const { state } = x
+  matched: {
+    if (order.kind === 'SetTicket') {
+      const { granted } = order
+      if (x.asked(0, !granted || from2 === 1)) {
+        state.taken = x.wrote(1, !granted)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+}
+
+const settings: Settings<TicketOperatorConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'where', file, line: 26, column: 47, text: 'not granted or from == 1' },
+  /* 1 */ { kind: 'assign', file, line: 26, column: 75, text: 'taken := not granted', field: 'taken' },
+]
+
+const rules: Rules<TicketOperatorConfig, TicketOperatorState> = {
+  state: [
+    { name: 'taken', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<TicketOperatorState, Open<TicketOperatorState>>(before, write),
+}
+
+/** spec/cluster/models/ticket-members.mu:17 */
+export const TicketOperator: Machine<TicketOperatorConfig, TicketOperatorState, {
+  hears: GiveTicket | TakeTicket | ActivateTicket | Obey,
+  emits: Ask,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'TicketOperator',
+  module: 'cluster/models/ticket-members',
+  hash: 'cc91e047ea42a5a93bb525230f41a5cfde1c434ef8cbe81f18ddcf6ccb8830bc',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [GiveTicketShape, TakeTicketShape, ActivateTicketShape, ObeyShape],
+  sends: [],
+  emits: [AskShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

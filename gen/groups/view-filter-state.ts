@@ -1,0 +1,154 @@
+// Written by `npm run gen` from spec/groups/view-filter-state.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import { emptyMap, emptySet } from '../../src/core/ops.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, same } from '../../src/core/value.ts'
+import { type Exchange, ExchangeShape, idOf } from '../groups/view-filter-decision.ts'
+import { type Cause, CauseShape, type Reason, ReasonShape } from '../groups/view-filter-messages.ts'
+import {
+  type Report,
+  type Ring,
+  type Stamp,
+  StampShape,
+  type Standing,
+  StandingShape,
+  type View,
+  type ViewId,
+  ViewIdShape,
+  ViewShape,
+} from '../totem/types.ts'
+
+/** The state that `ViewFilter` has for each group. */
+
+/** `cause` is reported if this node's process is evicted. (spec/groups/view-filter-state.mu:8) */
+export type FilterStage =
+  | Rec & { readonly kind: 'Ringless' }
+  | Rec & { readonly kind: 'Reporting' }
+  | Rec & { readonly kind: 'Halted'; readonly reason: Reason }
+  | Rec & {
+    readonly kind: 'Storing'
+    readonly coming: View
+    readonly ready: SortedSet<NodeId>
+    readonly cause: Cause
+    readonly superseded: SortedSet<NodeId>
+  }
+  | Rec & {
+    readonly kind: 'Running'
+    readonly id: ViewId
+    readonly nodes: SortedSet<NodeId>
+    readonly superseded: SortedSet<NodeId>
+  }
+
+/** A node's state in one group. (spec/groups/view-filter-state.mu:16) */
+export type Filter = Rec & {
+  readonly stage: FilterStage
+  readonly exchange: Exchange
+  readonly standing: Standing
+  readonly incarnation: number
+  readonly view: View | null
+  readonly company: SortedSet<NodeId>
+  readonly steady: boolean
+  readonly pending: List<string>
+  readonly position: number
+}
+
+/** spec/groups/view-filter-state.mu:32 */
+export type UnsavedView = Rec & { readonly group: string; readonly at: Stamp }
+
+export const FilterStageShape: EnumShape = {
+  kind: 'enum',
+  name: 'FilterStage',
+  cases: [
+    { name: 'Ringless', fields: [] },
+    { name: 'Reporting', fields: [] },
+    { name: 'Halted', fields: [{ name: 'reason', shape: ReasonShape }] },
+    {
+      name: 'Storing',
+      fields: [
+        { name: 'coming', shape: ViewShape },
+        { name: 'ready', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'cause', shape: CauseShape },
+        { name: 'superseded', shape: { kind: 'set', of: { kind: 'node' } } },
+      ],
+    },
+    {
+      name: 'Running',
+      fields: [
+        { name: 'id', shape: ViewIdShape },
+        { name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'superseded', shape: { kind: 'set', of: { kind: 'node' } } },
+      ],
+    },
+  ],
+}
+
+export const FilterShape: RecordShape = {
+  kind: 'record',
+  name: 'Filter',
+  tag: false,
+  fields: [
+    { name: 'stage', shape: FilterStageShape },
+    { name: 'exchange', shape: ExchangeShape },
+    { name: 'standing', shape: StandingShape },
+    { name: 'incarnation', shape: { kind: 'int' } },
+    { name: 'view', shape: { kind: 'option', of: ViewShape } },
+    { name: 'company', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'steady', shape: { kind: 'bool' } },
+    { name: 'pending', shape: { kind: 'list', of: { kind: 'text' } } },
+    { name: 'position', shape: { kind: 'int' } },
+  ],
+}
+
+export const UnsavedViewShape: RecordShape = {
+  kind: 'record',
+  name: 'UnsavedView',
+  tag: false,
+  fields: [{ name: 'group', shape: { kind: 'text' } }, { name: 'at', shape: StampShape }],
+}
+
+const Ringless$ = maker<FilterStage>('kind')
+const Stamp$ = maker<Stamp>('ring', 'round')
+const Exchange$ = maker<Exchange>('at', 'reports', 'named', 'down', 'witnessed')
+const Filter$ = maker<Filter>(
+  'stage',
+  'exchange',
+  'standing',
+  'incarnation',
+  'view',
+  'company',
+  'steady',
+  'pending',
+  'position',
+)
+
+/** spec/groups/view-filter-state.mu:34 */
+export function newFilter(ring: Ring, standing: Standing): Filter {
+  return Filter$({
+    stage: Ringless$({ kind: 'Ringless' }),
+    exchange: Exchange$({
+      at: Stamp$({ ring, round: 0 }),
+      reports: emptyMap<NodeId, Report>(),
+      named: null,
+      down: emptySet<NodeId>(),
+      witnessed: emptySet<NodeId>(),
+    }),
+    standing,
+    incarnation: 0,
+    view: null,
+    company: emptySet<NodeId>(),
+    steady: false,
+    pending: List.of<string>(),
+    position: 0,
+  })
+}
+
+/** Whether the process is a member of the view that is installed. (spec/groups/view-filter-state.mu:38) */
+export function isInView(f: Filter): boolean {
+  const it = f.stage
+  if (it.kind === 'Running') {
+    const { id } = it
+    return f.standing === 'Active' && same(idOf(f.view), id)
+  }
+  return false
+}

@@ -1,0 +1,47 @@
+/// Recovery hints on a satellite, for the group of `cluster/models/recovery`.
+
+use cluster/controller: Controller
+use cluster/executor: Executor
+use cluster/messages: Cluster
+use cluster/remote-executor: RemoteExecutor
+use cluster/remote-nodes: RemoteNodes
+use cluster/replication: CibStore, Replicator
+use cluster/models/abstract-ring: RoomPort, Rooms, Gone
+use cluster/models/cibs: set, value
+use cluster/models/recovery: Announcements, BaseDies, BaseBreaks, GroupAgents, grouped
+use cluster/models/remote-world: Adopter, Outpost, Snap
+
+stack GroupSatellite = Outpost, RemoteExecutor, Executor, GroupAgents
+stack GroupParent = RoomPort, Adopter, CibStore, Replicator, RemoteNodes, Controller, Executor, GroupAgents
+
+fn groupedOnSatellite(): Cluster {
+  var cluster = grouped() with { hosts: { 1: 0, 3: 1 } }
+  cluster.cib.nodes[0].permanent := cluster.cib.nodes[0].permanent + set({ "#satellite": value("true", None, None) })
+  return cluster
+}
+
+/// `base` dies and cannot be started again. The connection may break at any moment.
+model RemoteSettles {
+  nodes satellite: 1 of GroupSatellite {
+    Outpost { room: 2, members: members },
+    GroupAgents { settling: { "service" } }
+  }
+  nodes room: 1 of Rooms { outside: satellite }
+  nodes members: 1 of GroupParent { RoomPort { room: 2, quorum: 1 }, Controller { initial: groupedOnSatellite() } }
+  world {
+    links stream, notice Gone
+    timers early <= 0
+    schedule {
+      run BaseBreaks at 1
+      run BaseDies at 1
+    }
+    operator Snap at satellite <= 1
+  }
+  monitors Announcements
+  begins runs: "service" in 1.active and 3.Controller.idle
+  fair weak deliver
+  fair strong timers
+  leadsTo keptOrTakenBack: "service" in 1.expecting ~> "service" not in 1.expecting
+  sometimes settled: "service" in 3.active and 1.told["service"].planned != Local
+  expect holds, distinct 772
+}

@@ -1,0 +1,20 @@
+/// A healthy satellite beside a pair whose ring splits.
+
+use cluster/properties: SoundPlans, ActiveOnce
+use cluster/models/abstract-ring: DaemonExited, Part
+use cluster/models/remote: RemoteRules
+use cluster/models/remote-world: OnSatellite
+
+/// Both halves have quorum, and reach the satellite. The device may take longer than the grace period, and either half may win.
+model RemotePairSplits of RemoteRules {
+  nodes satellite { Outpost { contested: true } }
+  nodes members { RoomPort { quorum: 1, all: 2, lagging: true } }
+  world {
+    gone after DaemonExited
+    operator Part(alone in { 3, 4 }) at room <= 1
+  }
+  monitors ActiveOnce, OnSatellite, SoundPlans
+  always untouched: not OnSatellite.stopped and not OnSatellite.shot
+  sometimes adopted: exists m in members: m.up and m.Controller.members == { m.id } and m.Controller.idle and m.open
+  expect holds, distinct 7_715
+}
