@@ -42,7 +42,7 @@ import { quorumCaptures } from './quorum/captures-suite.ts'
 import { quorumLogs, quorumTable, vqsim } from './quorum/suites.ts'
 import { quorumLive } from './quorum-live/suite.ts'
 import { quorumOptions } from './quorum-options/suite.ts'
-import { resourcesLive } from './resources/suite.ts'
+import { resourcesLive, resourcesOnSatellites } from './resources/suite.ts'
 import { runtime } from './runtime/suite.ts'
 import { satelliteResources } from './satellite-resources/suite.ts'
 import { satellitesLive } from './satellites/suite.ts'
@@ -61,6 +61,7 @@ import { tlaReferences } from './tla/references.ts'
 import { tla } from './tla/suite.ts'
 import { recordTraces, traces } from './traces/suite.ts'
 import { viewer } from './viewer/suite.ts'
+import { views } from './views/suite.ts'
 import { wire } from './wire/suite.ts'
 
 /** The conformance suites, by name. They compare Muster with other programs and with the recordings of its own nodes. */
@@ -117,6 +118,8 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   satellites: satellitesLive,
   'satellite-resources': satelliteResources,
   resources: resourcesLive,
+  'resources-on-satellites': resourcesOnSatellites,
+  views,
   services,
   oracle,
   agents,
@@ -141,6 +144,8 @@ const daemons = [
   'satellites',
   'satellite-resources',
   'resources',
+  'resources-on-satellites',
+  'views',
   'services',
   'oracle',
   'failovers-live',
@@ -159,6 +164,7 @@ const daemons = [
 /** These suites need a machine image or take long, and run only when they are named. */
 const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
+  ...['resources-on-satellites', 'views'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
 ]
 

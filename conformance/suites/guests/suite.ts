@@ -10,6 +10,7 @@ import { firstCluster } from './first-cluster.ts'
 import { gfs2 } from './gfs2.ts'
 import { loadScenarios } from './load.ts'
 import { recording } from './recording.ts'
+import { satellite } from './satellite.ts'
 import { sbdScenarios } from './sbd.ts'
 import type { Scenario } from './scenario.ts'
 import { systemdScenarios } from './systemd.ts'
@@ -22,6 +23,7 @@ const scenarios: readonly Scenario[] = [
   ...packageScenarios,
   firstCluster,
   recording,
+  satellite,
   ...drbdScenarios,
   gfs2,
   ...sbdScenarios,

@@ -9,6 +9,7 @@ import { ask, controlPath } from '../../../src/runtime/control/control.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../src/runtime/resources/status.ts'
 import type { Json } from '../../../src/trace/values.ts'
 import { type ExpectedVerdict, recheckFiles, recheckStores } from '../../lab/recheck.ts'
+import { hub, withSatellites, writeHubConf } from './hub.ts'
 
 export const names = ['alpha', 'beta', 'gamma'] as const
 /** The last one is not listed at first, and not started. */
@@ -44,13 +45,15 @@ interface NodesOptions {
   readonly net: number
   readonly cib: string
   readonly dynamic?: true
+  /** The named nodes are satellites of one more node, which runs only the fence device and takes all requests. */
+  readonly onSatellites?: boolean
   /** Called when a fenced node restarts, to remove the state that a reboot would lose. */
   readonly onFenced?: (node: Name) => void
 }
 
 const timeoutMs = 60_000
 
-export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesOptions): Promise<Nodes> {
+export async function startNodes({ folder, net, cib, dynamic, onSatellites, onFenced }: NodesOptions): Promise<Nodes> {
   mkdirSync(folder, { recursive: true })
   const [config, file] = [path.join(folder, 'corosync.conf'), path.join(folder, 'cib.xml')]
   const conf = { ...(await corosyncConf(net)), ...(dynamic && { dynamic }) }
@@ -62,8 +65,9 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
       printCorosyncConf({ ...conf, nodes, totem: { ...conf.totem, configVersion: ++configVersion } }),
     )
   }
-  list(names)
-  writeFileSync(file, cib)
+  if (onSatellites) await writeHubConf(config, conf)
+  else list(names)
+  writeFileSync(file, onSatellites ? withSatellites(cib) : cib)
   const log: string[] = []
   const trace = (id: number) => path.join(folder, `node-${id}.jsonl`)
   const nodes = all.map((name, i) =>
@@ -73,17 +77,17 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
       folder: path.join(folder, `node-${i + 1}`),
       trace: trace(i + 1),
       seed: i + 1,
-      more: ['--cib', file],
+      ...(onSatellites && name !== hub ? { verb: 'satellite', more: ['--resources'] } : { more: ['--cib', file] }),
       startLimit: 120_000,
       stopLimit: 30_000,
       rebooted: () => undefined,
       log: line => {
-        log.push(line)
+        log.push(line.replace(/\bsatellite (\d):/, 'node $1:'))
         if (line.endsWith('was fenced, and starts again')) onFenced?.(name)
       },
     }),
   )
-  const up = () => nodes.find(one => one.up()) as NodeProcess
+  const up = () => (onSatellites ? nodes.at(-1) : nodes.find(one => one.up())) as NodeProcess
   const now = async (): Promise<Snapshot> => {
     const status = (await up().ask({ do: 'resources' })) as unknown as ResourcesStatus
     const nothing = { name: '', agent: '', on: [], doing: [], failures: [] }
@@ -95,10 +99,15 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
   }
   const first = nodes.slice(0, names.length)
   await Promise.all(first.map(one => one.start()))
+  if (onSatellites) await up().start()
   return {
     log,
     node: name => nodes[all.indexOf(name as Name)] as NodeProcess,
-    ask: request => ask(controlPath(path.join(folder, `node-${up().id}`)), request, timeoutMs),
+    ask: request => {
+      const adapted =
+        onSatellites && typeof request.cib === 'string' ? { ...request, cib: withSatellites(request.cib) } : request
+      return ask(controlPath(path.join(folder, `node-${up().id}`)), adapted, timeoutMs)
+    },
     relist: async listed => {
       list(listed)
       for (const one of first) await one.ask({ do: 'reload' })
@@ -107,7 +116,11 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
     until: holds => until(() => now().then(holds, () => false), timeoutMs),
     logged: what => log.some(line => what.test(line)),
     surprises: () => nodes.flatMap(one => one.surprises()),
-    stop: async () => void (await Promise.all(nodes.map(one => one.stop()))),
+    stop: async () => {
+      // A satellite leaves cleanly only while it has a parent.
+      if (onSatellites) await Promise.all(first.map(one => one.stop()))
+      await Promise.all(nodes.map(one => one.stop()))
+    },
     recheck: async expected => [
       ...(await recheckFiles([1, 2, 3, 4].map(trace).filter(existsSync), { expected })),
       ...(await recheckStores([folder], { expected })),

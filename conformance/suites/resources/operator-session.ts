@@ -69,14 +69,14 @@ export function same(what: string, found: unknown, wanted: unknown): void {
     throw new Error(`${what}: expected ${JSON.stringify(wanted)}, found ${JSON.stringify(found)}`)
 }
 
-/** `home` has the state folders of the nodes. */
-export function sessionIn(folder: string, home: string): Session {
+/** `home` has the state folders of the nodes. With `only`, the node of that id takes all commands. */
+export function sessionIn(folder: string, home: string, only?: number): Session {
   const begin = (line: string, on: Name): Running =>
     launch(process.execPath, [
       cli,
       ...line.split(' '),
       '--state',
-      path.join(home, `node-${names.indexOf(on as never) + 1}`),
+      path.join(home, `node-${only ?? names.indexOf(on as never) + 1}`),
     ])
   const where = (resource: string) => names.filter(node => existsSync(stateFile(folder, resource, node)))
   return {

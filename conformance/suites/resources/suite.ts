@@ -1,10 +1,12 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import type { ExpectedVerdict } from '../../lab/recheck.ts'
 import type { SuiteResult } from '../suite.ts'
 import { cibOf, type Resource } from './cib.ts'
+import { computeCluster, writeAlertAgent } from './compute.ts'
 import { growingCluster } from './growing.ts'
+import { hubId } from './hub.ts'
 import { type Nodes, startNodes } from './nodes.ts'
 import { commandScenarios } from './operator.ts'
 import { operatedCib, stateFile } from './operator-cib.ts'
@@ -23,16 +25,24 @@ const activeTwice: ExpectedVerdict = {
   because: 'without fencing, a resource starts before its slow stop has ended',
 }
 
+/** The scenarios that cannot be the same on satellites, each with the reason. */
+const onlyOnRing: ReadonlyMap<string, string> = new Map([])
+
 /** Runs real agents on clusters of node processes, under failures of nodes and agents and under operators' commands. */
-export async function resourcesLive(): Promise<SuiteResult> {
+export const resourcesLive = (): Promise<SuiteResult> => run('resources', false)
+/** The same, with satellites in the place of the ring nodes. */
+export const resourcesOnSatellites = (): Promise<SuiteResult> => run('resources-on-satellites', true)
+
+async function run(suite: string, onSatellites: boolean): Promise<SuiteResult> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-resources-'))
   const missing = await missingRequirements()
   const operatorHome = path.join(folder, 'cluster-4')
-  const session = sessionIn(folder, operatorHome)
+  const session = sessionIn(folder, operatorHome, onSatellites ? hubId : undefined)
   const leftOut: { name: string; reason: string }[] = []
   const runnable = <T extends Omit<Scenario, 'play'>>(all: readonly T[], ...more: readonly string[]): readonly T[] =>
     all.filter(({ name, needs }) => {
       const reason = [...more, ...needs].map(one => missing.get(one)).find(one => one !== undefined)
+      if (onSatellites && onlyOnRing.has(name)) return false
       if (reason !== undefined) leftOut.push({ name, reason })
       return reason === undefined
     })
@@ -62,7 +72,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
     const onFenced = (node: string) => {
       for (const file of filesOf(node)) rmSync(file, { force: true })
     }
-    const nodes = await startNodes({ folder: home, net, cib, ...(dynamic ? { dynamic } : { onFenced }) })
+    const nodes = await startNodes({ folder: home, net, cib, onSatellites, ...(dynamic ? { dynamic } : { onFenced }) })
     try {
       for (const { name, play } of scenarios) {
         const lines: string[] = []
@@ -84,21 +94,36 @@ export async function resourcesLive(): Promise<SuiteResult> {
     return nodes
   }
 
+  /** Alert agents run as hacluster if there is that user. */
+  function playCompute(): Promise<Nodes> {
+    const home = path.join(folder, 'cluster-5')
+    mkdirSync(home)
+    chmodSync(folder, 0o711)
+    writeAlertAgent(home)
+    const compute = computeCluster(home, sessionIn(folder, home, onSatellites ? hubId : undefined))
+    return play(5, compute.cib, compute.scenarios)
+  }
+
   const resources = resourcesIn(folder).filter(one => !missing.has(one.id))
   const growing = growingCluster(folder)
-  const brief = play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced])
-  const [first, second, third, operated] = await Promise.all([
+  // The control and the nodelist concern the ring.
+  const brief = onSatellites
+    ? Promise.resolve(undefined)
+    : play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced])
+  const [first, second, [third, compute], operated] = await Promise.all([
     play(1, cibOf({}, resources), scenarios),
     brief,
-    play(3, growing.cib, growing.scenarios, true),
+    (async () =>
+      [onSatellites ? undefined : await play(3, growing.cib, growing.scenarios, true), await playCompute()] as const)(),
     // Each command is a process, so no more than three clusters run at a time.
     brief.then(() => (commands.length > 0 ? play(4, operatedCib(folder), commands) : undefined)),
   ])
   record('the traces with fencing', await first.recheck())
-  record('the traces without fencing', await second.recheck(activeTwice))
-  record('the traces with a dynamic nodelist', await third.recheck())
+  if (second) record('the traces without fencing', await second.recheck(activeTwice))
+  if (third) record('the traces with a dynamic nodelist', await third.recheck())
+  record('the traces of the compute nodes', await compute.recheck())
   if (operated) record('the traces with commands', await operated.recheck())
-  const patchsets = runnable([{ name: 'patchsets', needs: ['pacemaker'] }])
+  const patchsets = onSatellites ? [] : runnable([{ name: 'patchsets', needs: ['pacemaker'] }])
   for (const { name } of patchsets) {
     const compared = comparePatchsets(
       folder,
@@ -111,7 +136,7 @@ export async function resourcesLive(): Promise<SuiteResult> {
   }
   if (failures.length === 0) rmSync(folder, { recursive: true })
   else told.push(`traces and logs are in ${folder}`)
-  return { suite: 'resources', matched: played - failures.length, played, looks, failures, leftOut, told }
+  return { suite, matched: played - failures.length, played, looks, failures, leftOut, told }
 }
 
 /** The requirements of scenarios that this machine lacks, each with the reason. */

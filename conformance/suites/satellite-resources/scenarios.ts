@@ -1,9 +1,10 @@
+import { packageRoot } from '../../../src/spec-loader/project.ts'
 import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf } from '../../lab/hosts/lab.ts'
 import { reloadOverSocket } from '../../lab/hosts/muster.ts'
 import { builtRelease } from '../installed/releases.ts'
-import { address, type Configuration, otherAddress, web } from '../services/cib.ts'
+import { address, type Configuration, otherAddress, power, web } from '../services/cib.ts'
 import { Cluster, namesOf } from '../services/cluster.ts'
 import { placements } from '../services/history.ts'
 import type { Scenario } from '../services/scenario.ts'
@@ -14,7 +15,7 @@ function configuration(ip: string = address): Configuration {
 }
 
 function writeConf({ lab, others, last }: Cluster, listed: boolean): void {
-  const satellite = `satellite {\nnodeid: ${last.id}\nname: ${last.name}\naddr: ${addressOf(last.id)}\nparents: 1 2 3\n}`
+  const satellite = `satellite {\nnodeid: ${last.id}\nname: ${last.name}\naddr: ${addressOf(last.id)}\nparents: ${others.map(one => one.id).join(' ')}\n}`
   lab.write('etc/corosync.conf', `${corosyncConf(others)}satellites {\n${listed ? satellite : ''}\n}\n`)
 }
 
@@ -144,6 +145,28 @@ const neverSeen: Scenario = {
   },
 }
 
+/** Both halves of a pair reach the satellite. The loser goes off without a word, and only after the grace period. */
+const pairSplits: Scenario = {
+  name: 'pair-splits',
+  nodes: [3],
+  run: async ({ lab }) => {
+    const cluster = new Cluster(lab, withSatellite('muster', packageRoot(), 3))
+    const { first, last } = cluster
+    writeConf(cluster, true)
+    const devices = [power(3, { pcmk_delay_base: 'op1:40s;op2:15s' })]
+    await cluster.install({ ...configuration(), ...web(3), satellites: [3], devices })
+    await cluster.start(...cluster.hosts)
+    await cluster.served(last)
+    await idle(cluster, first, cluster.hosts)
+    lab.bridge.drop(1, 2)
+    lab.bridge.drop(2, 1)
+    await cluster.fenced(cluster.host(2))
+    await idle(cluster, first, [first, last])
+    await cluster.stays('the satellite serves', () => cluster.isActive('http', last), 15)
+    return { fenced: [cluster.host(2)] }
+  },
+}
+
 /** The manual's upgrade in maintenance mode, from the first release that ran resources on satellites. */
 const upgraded: Scenario = {
   name: 'upgrade_dc21f0e0',
@@ -169,4 +192,4 @@ const upgraded: Scenario = {
   },
 }
 
-export const scenarios: readonly Scenario[] = [parentThenSatellite, isolated, operated, neverSeen, upgraded]
+export const scenarios: readonly Scenario[] = [parentThenSatellite, isolated, operated, neverSeen, pairSplits, upgraded]

@@ -5,9 +5,10 @@ import { agents } from './scenarios/agents.ts'
 import { changes } from './scenarios/changes.ts'
 import { fencing } from './scenarios/fencing.ts'
 import { maintenance } from './scenarios/maintenance.ts'
+import { ticketByHand } from './scenarios/tickets.ts'
 import { time } from './scenarios/time.ts'
 
-const scenarios = [...maintenance, ...changes, ...fencing, ...agents, ...time]
+const scenarios = [...maintenance, ...changes, ...fencing, ...agents, ...time, ticketByHand]
 const defaultScenarios =
   'agent_calls,pair_forgets/2,unseen_node/3,state_deleted/3,fence_from_one/3,fence_miswired/2,cloned_ext4/3,sole_candidate/2,failure_timeout/2'
 

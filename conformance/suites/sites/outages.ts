@@ -95,7 +95,7 @@ async function clusterShutDown(sites: Sites): Promise<void> {
   await sites.runsAt([sites.b])
 }
 
-/** The member is created as the manual says: the agent is linked, Muster's tools are installed, and pcs adds the group. */
+/** The member is created as the manual says for pcs: the agent is linked, Muster's tools are installed, and pcs adds the group. */
 async function memberByPcs(sites: Sites): Promise<void> {
   const { a, lab } = sites
   const commands = [

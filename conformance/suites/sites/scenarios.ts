@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Host } from '../../lab/hosts/host.ts'
+import { anyNode } from './any-node.ts'
 import { outageScenarios } from './outages.ts'
 import { documented } from './page.ts'
 import { registryScenarios } from './registry.ts'
@@ -130,6 +131,7 @@ const fenced = { nodes: 3, lossPolicy: 'fence' } as const
 
 export const scenarios: Readonly<Record<string, Scenario>> = {
   documented,
+  any_node: anyNode,
   ...registryScenarios,
   ...outageScenarios,
   shutdown: { play: shutdown },

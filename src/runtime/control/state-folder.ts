@@ -20,7 +20,7 @@ export function installedFolders(kind: DaemonKind): readonly string[] {
  * and usually the home folder otherwise.
  */
 export function earlierSatelliteFolders(): readonly string[] {
-  return [...new Set(['/', homedir()])].flatMap(base => {
+  return [...new Set([process.cwd(), '/', homedir()])].flatMap(base => {
     const parent = path.join(base, local)
     try {
       return readdirSync(parent).flatMap(name => (/^satellite-\d+$/.test(name) ? [path.join(parent, name)] : []))
