@@ -32,6 +32,7 @@ interface Cluster {
   readonly traces: readonly string[]
   readonly of: (id: NodeId) => NodeProcess
   readonly home: (id: NodeId) => string
+  readonly config: string
 }
 
 let running: readonly NodeProcess[] = []
@@ -76,7 +77,15 @@ async function cluster(
   )
   running = nodes
   await Promise.all(nodes.map(node => node.start()))
-  return { nodes, traces, home, of: id => nodes[id - 1] as NodeProcess }
+  return { nodes, traces, home, config, of: id => nodes[id - 1] as NodeProcess }
+}
+
+/** Starts the only node again, with other options. */
+async function restarted({ home, config }: Cluster, more: readonly string[]): Promise<NodeProcess> {
+  const node = nodeProcess({ id: 1, cli, config, folder: home(1), seed: 1, log: () => undefined, more })
+  running = [node]
+  await node.start()
+  return node
 }
 
 async function person({ home }: Cluster, node: NodeId): Promise<Person> {
@@ -138,6 +147,24 @@ async function stopAndCheck({ nodes, traces }: Cluster, lives: number, crashes: 
 }
 
 describe('a group with views on three nodes', () => {
+  test('keeps its stored view when the order of the groups changes', async () => {
+    const more = ['--views', 'other']
+    const run = await cluster(1, '', more)
+    const first = await person(run, 1)
+    await first.client.join('other')
+    await until(() => inView(first, 1))
+    await first.client.leave()
+    await until(() => last(first, 'left') !== undefined)
+    await first.client.join('other', viewOf(first))
+    await until(() => viewOf(first).generation === 2)
+    await run.of(1).kill()
+    const again = await restarted(run, ['--views', 'other', '--views', 'db'])
+    const stale = await person(run, 1)
+    await stale.client.join('other', { ...viewOf(first), generation: 1 })
+    await until(() => lastOf(stale)?.event === 'blocked' && last(stale, 'blocked')?.reason === 'behind')
+    await again.stop()
+  })
+
   test('continues in the quorate partition, evicts a process that returns dirty, and readmits it clean', async () => {
     const run = await cluster(3)
     const [a, b, c] = [await person(run, 1), await person(run, 2), await person(run, 3)] as const

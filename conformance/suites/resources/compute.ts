@@ -59,7 +59,12 @@ export function computeCluster(
       play: async (_, expect) => {
         await type(`resources --set network fail=start@gamma --wait`, { code: 3 })
         await expect('it is settled', now => now.settled && stopsOf('gamma').length === 2)
-        same('the stops', stopsOf('gamma'), ['local -', 'none 0'])
+        // The instances on the other nodes may or may not have started again by then.
+        same(
+          'the stops',
+          stopsOf('gamma').map(one => one.replace('elsewhere', 'none')),
+          ['local -', 'none 0'],
+        )
       },
     },
     {

@@ -7,6 +7,7 @@ import type { Scenario } from './scenarios.ts'
 export function commandScenarios(
   folder: string,
   { type, begin, where, promoted, journal }: Session,
+  onSatellites: boolean,
 ): readonly Scenario[] {
   const site = () => [where('address'), where('web')]
   const startOf = (resource: string, node: string) => statSync(stateFile(folder, resource, node)).mtimeMs
@@ -49,7 +50,7 @@ export function commandScenarios(
         await type(`resources --move db-clone --promoted --node ${other} --wait`)
         same('promoted', promoted(), [other])
         await type('resources --clear db-clone')
-        await type(`resources --attribute ${first} master-db=100 --transient --wait`)
+        await type(`resources --attribute ${first} master-db=100 ${onSatellites ? '' : '--transient '}--wait`)
         same('promoted', [promoted(), where('db').length], [[first], 3])
       },
     },
@@ -112,18 +113,26 @@ export function commandScenarios(
       needs: [],
       play: async (nodes, expect) => {
         await type('resources --disable power --wait')
-        const command = begin('resources --restart slow', 'beta')
-        await expect('slow is being stopped', now => now.of('slow').doing.includes('stop on gamma'))
+        // No command runs on a satellite, so none dies with it.
+        const command = onSatellites ? undefined : begin('resources --restart slow', 'beta')
+        if (command) await expect('slow is being stopped', now => now.of('slow').doing.includes('stop on gamma'))
         await nodes.node('beta').kill()
         rmSync(stateFile(folder, 'db', 'beta'))
-        check('the restart', await command.ended, { code: 4, prints: [/slow may stay stopped.*resource enable slow/] })
+        if (command)
+          check('the restart', await command.ended, {
+            code: 4,
+            prints: [/slow may stay stopped.*resource enable slow/],
+          })
         await expect('fencing fails', now => now.notes.some(one => one.includes('muster fence confirm beta')))
         await type('resources --confirm-fenced beta --dry-run', { prints: [/alpha is lost: .*web stay down/] })
         await type('resources --confirm-fenced beta --wait')
         await type('resources', {
-          prints: [/OFFLINE: \[ beta \]/, /slow is held stopped by a restart.*resource enable slow/],
+          prints: [
+            /OFFLINE: \[ beta \]/,
+            ...(command ? [/slow is held stopped by a restart.*resource enable slow/] : []),
+          ],
         })
-        same('slow', journal().at(-1), 'gamma stop')
+        if (command) same('slow', journal().at(-1), 'gamma stop')
         await type('resources --enable power')
         await type('resources --enable slow --wait')
         same('slow', journal().at(-1), 'gamma start')
@@ -144,8 +153,8 @@ export function commandScenarios(
           on: 'beta',
           prints: [
             /reboot of beta FAILED/,
-            /beta was confirmed to be off, on alpha/,
-            /reboot of beta by \w+ succeeded, requested on alpha/,
+            /beta was confirmed to be off, on (?:alpha|delta)/,
+            /reboot of beta by \w+ succeeded, requested on (?:alpha|delta)/,
           ],
         })
       },

@@ -25,8 +25,8 @@ const activeTwice: ExpectedVerdict = {
   because: 'without fencing, a resource starts before its slow stop has ended',
 }
 
-/** The scenarios that cannot be the same on satellites, each with the reason. */
-const onlyOnRing: ReadonlyMap<string, string> = new Map([])
+/** Satellites have no vote, so this scenario has no counterpart there. */
+const onlyOnRing = /without quorum/
 
 /** Runs real agents on clusters of node processes, under failures of nodes and agents and under operators' commands. */
 export const resourcesLive = (): Promise<SuiteResult> => run('resources', false)
@@ -42,13 +42,13 @@ async function run(suite: string, onSatellites: boolean): Promise<SuiteResult> {
   const runnable = <T extends Omit<Scenario, 'play'>>(all: readonly T[], ...more: readonly string[]): readonly T[] =>
     all.filter(({ name, needs }) => {
       const reason = [...more, ...needs].map(one => missing.get(one)).find(one => one !== undefined)
-      if (onSatellites && onlyOnRing.has(name)) return false
+      if (onSatellites && onlyOnRing.test(name)) return false
       if (reason !== undefined) leftOut.push({ name, reason })
       return reason === undefined
     })
   const scenarios = runnable(scenariosIn(folder))
   const commands = runnable(
-    [...commandScenarios(folder, session), ...cibScenarios(folder, operatorHome, session)],
+    [...commandScenarios(folder, session, onSatellites), ...cibScenarios(folder, operatorHome, session, onSatellites)],
     'service',
   )
   const failures: { name: string; lines: readonly string[] }[] = []

@@ -50,7 +50,9 @@ export function checkHistories(
 ): Verdict {
   const views = new Map<string, Seen>()
   const violations = [...histories].flatMap(([node, entries]) =>
-    [...checkStamps(entries), ...checkProcess(node, entries, views, chosen)].map(text => `node ${node}: ${text}`),
+    [...checkStamps(entries), ...checkOperations(entries), ...checkProcess(node, entries, views, chosen)].map(
+      text => `node ${node}: ${text}`,
+    ),
   )
   const all = [...views.values()]
   const viewOf = new Map<string, Seen>()
@@ -84,14 +86,10 @@ function* checkProcess(
 ): Generator<string> {
   let current: Seen | undefined
   let isOpen = false
-  let pending: string[] = []
-  const [had, latest] = [new Set<string>(), new Map<string, number>()]
   for (const entry of entries) {
     const { event, view: name, body = '' } = entry
-    if (event === 'join' || event === 'evicted') pending = []
     if (event === 'evicted' || (event === 'join' && !entry.remembers)) current = undefined
     if (['nodes', 'blocked', 'closed', 'evicted'].includes(event)) isOpen = false
-    if (event === 'sent' && !had.has(body)) pending.push(body)
     if (event === 'view' && name) {
       const next: Seen = views.get(textOf(name)) ?? {
         name,
@@ -114,8 +112,18 @@ function* checkProcess(
     if (event !== 'message' || !name) continue
     if (!isOpen || current !== views.get(textOf(name))) yield `${body} was delivered outside its view`
     current?.deliveries.get(node)?.push(body)
+  }
+}
+
+/** Each sender's operations arrive once and in order, and none of a process's own is skipped. */
+function* checkOperations(entries: readonly Entry[]): Generator<string> {
+  let pending: string[] = []
+  const [had, latest] = [new Set<string>(), new Map<string, number>()]
+  for (const { event, body = '' } of entries) {
+    if (event === 'join' || event === 'evicted') pending = []
+    if (event === 'sent' && !had.has(body)) pending.push(body)
     const [kind, sender = '', number] = body.split(' ')
-    if (kind !== 'op') continue
+    if (event !== 'message' || kind !== 'op') continue
     if (had.has(body)) yield `${body} was delivered twice`
     if (Number(number) < (latest.get(sender) ?? 0)) yield `${body} is out of order`
     had.add(body)

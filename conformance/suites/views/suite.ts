@@ -27,6 +27,7 @@ export async function views(): Promise<SuiteResult> {
     if (lines.length > 0) failures.push({ name, lines })
   }
   try {
+    await Promise.all(stage.nodes.map(one => one.start()))
     for (const { name, play } of scenes) {
       record(
         name,
@@ -82,9 +83,8 @@ async function stageIn(folder: string, seed: number): Promise<Stage> {
   const home = (id: number): string => path.join(folder, `node-${id}`)
   const more = groups.flatMap(one => (one.opens ? [] : ['--views', one.group]))
   const nodes = ids.map(id =>
-    nodeProcess({ id, config, folder: home(id), seed: seed + id, more, log: () => undefined }),
+    nodeProcess({ id, config, folder: home(id), seed: seed + id, more, startLimit: 120_000, log: () => undefined }),
   )
-  await Promise.all(nodes.map(one => one.start()))
   const applications = new Map(
     groups.map(one => [
       one.group,

@@ -143,7 +143,7 @@ export function transient(name: string, values: Readonly<Record<string, string |
     make: async node => {
       for (const [key, value] of Object.entries(values)) {
         const { dropped } = await node<{ dropped?: true }>({ do: 'attribute-set', node: name, name: key, value })
-        if (dropped) throw new Refusal(`${name} is offline, and has no transient attributes`)
+        if (dropped) throw new Refusal(`${name} is offline or a satellite, and so has no transient attributes`)
       }
       return { done: true }
     },

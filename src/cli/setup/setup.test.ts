@@ -141,3 +141,24 @@ test('a pair with a tie-breaker gets no two_node', async () => {
   expect((await setup('--remove c')).stdout).toContain('the side with node 1 keeps quorum')
   expect(read(conf)).not.toContain('two_node')
 })
+
+test('satellites are added and removed, and every other line of the file stays', async () => {
+  const { setup, read, at } = machine()
+  await setup(three)
+  const [before, firstCib] = [read(conf), read(cib)]
+  const inPlace = (words: string) => muster('setup', ...words.split(' '), '--root', at(''))
+  const first = await inPlace('add --satellite s1=192.0.2.101')
+  expect(first.stdout).toMatch(
+    /restart muster\n.*root@192.0.2.101 systemctl enable --now muster-satellite\n.*muster satellite add s1/s,
+  )
+  expect((await inPlace('add --satellite s2=192.0.2.102')).stdout).toMatch(/Reload the nodes/)
+  expect(read(conf)).toMatch(/nodeid: 101\n\s+name: s1\n\s+addr: 192.0.2.101\n.*nodeid: 102/s)
+  expect(await inPlace('add --satellite S1=192.0.2.103')).toMatchObject({
+    status: 4,
+    stderr: expect.stringContaining('already a node s1'),
+  })
+  expect((await inPlace('remove s1')).stdout).toMatch(/disable --now muster-satellite\n.*muster satellite remove s1/s)
+  await inPlace('remove s2')
+  const unversioned = (text: string) => text.replace(/config_version: \d+/, '')
+  expect([unversioned(read(conf)), read(cib)]).toEqual([`${unversioned(before)}\nsatellites {\n}\n`, firstCib])
+})

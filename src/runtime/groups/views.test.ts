@@ -4,7 +4,7 @@ import { initialState, nodeStep } from '../../core/stack.ts'
 import { rec, setOf, type Value } from '../../core/value.ts'
 import { configureNode } from '../control/configure.ts'
 import { shipped } from '../testing/specs.ts'
-import { viewStatus } from './view-status.ts'
+import { viewStatus, viewStatuses } from './view-status.ts'
 
 const { machineOf } = await shipped()
 // biome-ignore lint/suspicious/noExplicitAny: signals of the spec
@@ -13,8 +13,8 @@ type Any = Named & Record<string, any>
 /** The group "g" on node 1, with the filter above it; what it multicasts comes back when `echo` is called. */
 function service(underWay = 10_000, group: string | null = 'g') {
   const made = configureNode({ name: 'Views', machines: [machineOf('Views'), machineOf('ViewFilter')] }, 1, {
-    Views: { group, underWay },
-    ViewFilter: { enabled: group !== null, participants: null, present: false, uniqueQuorum: true },
+    Views: { group, underWay, opens: true },
+    ViewFilter: { enabled: group !== null, opens: true, participants: null, present: false, uniqueQuorum: true },
   })
   if ('refused' in made) throw new Error(made.refused.join())
   const { node } = made
@@ -43,7 +43,15 @@ function service(underWay = 10_000, group: string | null = 'g') {
     take(rec({ kind: 'SyncDone', ring }))
   }
   run({ kind: 'start' })
-  return { take, sendSignal, echo, install, sent, status: () => viewStatus(node, state) }
+  return {
+    take,
+    sendSignal,
+    echo,
+    install,
+    sent,
+    status: () => viewStatus(node, state),
+    groups: () => viewStatuses(node, state).map(one => one.group),
+  }
 }
 
 const viewId = (seq: number, generation = 1) =>
@@ -149,5 +157,37 @@ describe('messages', () => {
     expect(status()?.phase).toBe('stable')
     sendSignal(enters('g'), 2)
     expect(status()?.phase).toBe('exchanging')
+  })
+})
+
+describe('an opened group', () => {
+  const open = (client: number, group: string) => rec({ ...join(client, null, group), opens: true })
+  const enters = (participants: readonly number[], group = 'mount') =>
+    rec({ kind: 'OpenedMcast', group, participants: setOf(participants), message: rec({ kind: 'Enters' }) })
+
+  test('has a view of its own, and is dropped at the next ring once its process has left', () => {
+    const { take, echo, install, groups } = service()
+    install(4)
+    expect([join(7), join(8, null, 'mount'), open(8, 'mount'), open(7, 'other')].map(one => result(take(one)))).toEqual(
+      ['Ok', 'NotExist', 'Ok', 'Exist'],
+    )
+    echo()
+    take(send(8, 'to the mount'))
+    expect(echo()).toMatchObject([{ kind: 'ViewDeliver', client: 8, body: 'to the mount' }])
+    take(leave(8))
+    echo()
+    expect(groups()).toEqual(['g', 'mount'])
+    install(8)
+    expect(groups()).toEqual(['g'])
+  })
+  test('is ignored if its sender has other participants, or if it is configured here', () => {
+    const { sendSignal, install, groups, echo, status } = service()
+    install(4)
+    echo()
+    sendSignal(enters([1, 2]), 2)
+    sendSignal(enters([], 'g'), 2)
+    expect([groups(), status()?.phase]).toEqual([['g'], 'blocked'])
+    sendSignal(enters([]), 2)
+    expect(groups()).toEqual(['g', 'mount'])
   })
 })

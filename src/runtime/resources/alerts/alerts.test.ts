@@ -10,7 +10,7 @@ import { realAgents } from '../agents/system.ts'
 import { configurationOf } from '../configuration.ts'
 import { cib, clusterIn, job, meta } from '../testing/cib.ts'
 import { alertsOf } from './configured.ts'
-import { type AlertEvent, changeEvents, fencingEvent, resourceEvents } from './events.ts'
+import { type AlertEvent, changeEvents, fencingEvent, resourceEvents, unreportedEvents } from './events.ts'
 import { createAlertSender } from './sender.ts'
 
 const read = (inside: string, path = '/agent') =>
@@ -92,4 +92,12 @@ test('an agent gets the variables and its own attributes, and its failures are l
     CRM_alert_node_sequence: '1',
   })
   expect(logged).toEqual(['a: its path "agent" is not absolute', 'a: /agent took longer than 30000 ms'])
+})
+
+test('a failure on a satellite between two sessions raises one alert, and a known result none', () => {
+  const [node] = clusterIn(cib('')).cib.nodes.items as [NodeEntry]
+  const started = withAgentResult(emptyHistory, job('web', 'start'), rec({ ...stopped, code: 0 }) as Ending, true)
+  const failed = withAgentResult(started, monitor, rec({ ...stopped, at: 5 }) as Ending, true)
+  expect(unreportedEvents(asOnline(node, started), failed)).toMatchObject([{ rsc: 'web', task: 'monitor', rc: 7 }])
+  expect(unreportedEvents(asOnline(node, failed), failed)).toEqual([])
 })
