@@ -298,11 +298,10 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:105 */
+/** spec/cluster/remote-executor.mu:108 */
 function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
   const { state } = x
-  // the command is not from the current session
-  if (!x.asked(17, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(17)
+  if (!x.asked(17, isCurrent(x, theirs, peer))) return x.refuse(17) // the command is not from the current session
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
     state.fatal = x.wrote(18, now)
@@ -337,7 +336,7 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
   }
 }
 
-/** spec/cluster/remote-executor.mu:134 */
+/** spec/cluster/remote-executor.mu:136 */
 function onPromisesChanged(x: RemoteExecutorWork, { stops }: PromisesChanged): void {
   const { self, state } = x
   state.promisedStops = x.wrote(26, stops)
@@ -349,15 +348,13 @@ function onPromisesChanged(x: RemoteExecutorWork, { stops }: PromisesChanged): v
   } else {}
 }
 
-/** spec/cluster/remote-executor.mu:139 */
+/** spec/cluster/remote-executor.mu:141 */
 function onSettleStop(x: RemoteExecutorWork, { session: theirs, job, notice }: SettleStop, peer: NodeId): void {
-  const { state } = x
-  // the command is not from the current session
-  if (!x.asked(29, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(29)
+  if (!x.asked(29, isCurrent(x, theirs, peer))) return x.refuse(29) // the command is not from the current session
   x.emit(SettlingOrdered$({ kind: 'SettlingOrdered', job, notice }))
 }
 
-/** spec/cluster/remote-executor.mu:146 */
+/** spec/cluster/remote-executor.mu:147 */
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
@@ -366,7 +363,7 @@ function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-/** spec/cluster/remote-executor.mu:154 */
+/** spec/cluster/remote-executor.mu:155 */
 function onResign(x: RemoteExecutorWork): void {
   const { config, state } = x
   state.resigning = x.wrote(32, true)
@@ -376,7 +373,7 @@ function onResign(x: RemoteExecutorWork): void {
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:161 */
+/** spec/cluster/remote-executor.mu:162 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
   if (x.asked(34, state.holds || size(activeIn(state.own)) !== 0)) {
@@ -386,7 +383,7 @@ function onParting(x: RemoteExecutorWork): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:164 */
+/** spec/cluster/remote-executor.mu:165 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
@@ -402,13 +399,13 @@ function sendReport(x: RemoteExecutorWork, report: Account): void {
   } else {}
 }
 
-/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:168) */
+/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:169) */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:172 */
+/** spec/cluster/remote-executor.mu:173 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
   x.become(2, 'Dismissed')
@@ -416,6 +413,11 @@ function leave(x: RemoteExecutorWork): void {
   x.cancel(parting)
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
+}
+
+/** spec/cluster/remote-executor.mu:105 */
+function isCurrent({ state }: RemoteExecutorReading, theirs: Tenure, peer: NodeId): boolean {
+  return state.holds && state.master === peer && same(state.tenure, theirs)
 }
 
 const settings: Settings<RemoteExecutorConfig> = {
@@ -433,8 +435,8 @@ const settings: Settings<RemoteExecutorConfig> = {
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'when', file, line: 101, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
   /* 1 */ { kind: 'when', file, line: 101, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
-  /* 2 */ { kind: 'assign', file, line: 173, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 3 */ { kind: 'assign', file, line: 174, column: 5, text: 'sessionValid := false', field: 'holds' },
+  /* 2 */ { kind: 'assign', file, line: 174, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 3 */ { kind: 'assign', file, line: 175, column: 5, text: 'sessionValid := false', field: 'holds' },
   /* 4 */ { kind: 'assign', file, line: 70, column: 7, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
   /* 5 */ { kind: 'assign', file, line: 76, column: 5, text: 'currentParent := Some(parent)', field: 'master' },
   /* 6 */ { kind: 'assign', file, line: 79, column: 5, text: 'session := None', field: 'tenure' },
@@ -448,24 +450,24 @@ const sites: readonly Site[] = [
   /* 14 */ { kind: 'assign', file, line: 93, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
   /* 15 */ { kind: 'assign', file, line: 94, column: 5, text: 'definitions := defined', field: 'definitions' },
   /* 16 */ { kind: 'if', file, line: 95, column: 8, text: 'promisedStops != {}' },
-  /* 17 */ { kind: 'when', file, line: 106, column: 10, text: 'sessionValid and currentParent == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
-  /* 18 */ { kind: 'assign', file, line: 110, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 19 */ { kind: 'assign', file, line: 111, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 20 */ { kind: 'assign', file, line: 120, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 21 */ { kind: 'assign', file, line: 123, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 22 */ { kind: 'assign', file, line: 124, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 125, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 24 */ { kind: 'assign', file, line: 126, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 25 */ { kind: 'if', file, line: 128, column: 12, text: 'not shuttingDown' },
-  /* 26 */ { kind: 'assign', file, line: 135, column: 5, text: 'promisedStops := stops', field: 'promisedStops' },
-  /* 27 */ { kind: 'when', file, line: 136, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
-  /* 28 */ { kind: 'when', file, line: 136, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
-  /* 29 */ { kind: 'when', file, line: 140, column: 10, text: 'sessionValid and currentParent == Some(peer) and session == Some(theirs)', reason: 'the command is not from the current session' },
-  /* 30 */ { kind: 'when', file, line: 147, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
-  /* 31 */ { kind: 'assign', file, line: 148, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
-  /* 32 */ { kind: 'assign', file, line: 155, column: 5, text: 'shuttingDown := true', field: 'resigning' },
-  /* 33 */ { kind: 'assign', file, line: 156, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 34 */ { kind: 'if', file, line: 162, column: 8, text: 'sessionValid or activeIn(own) != []' },
+  /* 17 */ { kind: 'when', file, line: 109, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
+  /* 18 */ { kind: 'assign', file, line: 112, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 19 */ { kind: 'assign', file, line: 113, column: 9, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 20 */ { kind: 'assign', file, line: 122, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 21 */ { kind: 'assign', file, line: 125, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 22 */ { kind: 'assign', file, line: 126, column: 28, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 127, column: 39, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 24 */ { kind: 'assign', file, line: 128, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 25 */ { kind: 'if', file, line: 130, column: 12, text: 'not shuttingDown' },
+  /* 26 */ { kind: 'assign', file, line: 137, column: 5, text: 'promisedStops := stops', field: 'promisedStops' },
+  /* 27 */ { kind: 'when', file, line: 138, column: 10, text: 'session is Some(t) and sessionValid', reason: 'the next session begins with a full report' },
+  /* 28 */ { kind: 'when', file, line: 138, column: 33, text: 'sessionValid', reason: 'the next session begins with a full report' },
+  /* 29 */ { kind: 'when', file, line: 142, column: 10, text: 'isCurrent(theirs, peer)', reason: 'the command is not from the current session' },
+  /* 30 */ { kind: 'when', file, line: 148, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending)', reason: 'the result of the recurring operation is unchanged' },
+  /* 31 */ { kind: 'assign', file, line: 149, column: 5, text: 'own := withAgentResult(own, job, ending, fatal)', field: 'own' },
+  /* 32 */ { kind: 'assign', file, line: 156, column: 5, text: 'shuttingDown := true', field: 'resigning' },
+  /* 33 */ { kind: 'assign', file, line: 157, column: 5, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 34 */ { kind: 'if', file, line: 163, column: 8, text: 'sessionValid or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
@@ -501,7 +503,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: 'bed17a487c967b88c945710d99e61c551f894e502fe48183a88859aefbde39c3',
+  hash: 'aa9b79ad9a3731a7f2cfbdfdb92b5001985a4e98e406c009eabec60e7c3c4262',
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,

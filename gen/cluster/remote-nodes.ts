@@ -613,26 +613,26 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
 /** spec/cluster/remote-nodes.mu:141 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(55, stored !== null)) return x.refuse(55) // no configuration is stored yet
+  if (!x.asked(56, stored !== null)) return x.refuse(56) // no configuration is stored yet
   if (stored !== null) {
-    state.defined = x.wrote(56, stored.current.defined)
+    state.defined = x.wrote(57, stored.current.defined)
   } else {}
 }
 
 /** spec/cluster/remote-nodes.mu:145 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
-  state.defined = x.wrote(57, stored.current.defined)
-  state.vetted = x.wrote(58, emptySet<NodeId>())
+  state.defined = x.wrote(58, stored.current.defined)
+  state.vetted = x.wrote(59, emptySet<NodeId>())
   // all members store it before they report overdue satellites
-  if (!x.asked(59, state.phase === 'Tracking')) return x.refuse(59)
-  state.revised = x.wrote(60, true)
+  if (!x.asked(60, state.phase === 'Tracking')) return x.refuse(60)
+  state.revised = x.wrote(61, true)
 }
 
 /** spec/cluster/remote-nodes.mu:151 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
-  state.vetted = x.wrote(61, union(state.vetted, nodes))
+  state.vetted = x.wrote(62, union(state.vetted, nodes))
 }
 
 /** spec/cluster/remote-nodes.mu:155 */
@@ -644,16 +644,16 @@ function onTransitional(x: RemoteNodesWork): void {
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
-  state.current = x.wrote(62, ring)
+  state.current = x.wrote(63, ring)
 }
 
 /** spec/cluster/remote-nodes.mu:173 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // the CIB has no satellites, or the ring has ended
-  if (!x.asked(63, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(63)
-  state.reportedCalls = x.wrote(64, intersect(state.calling, satellitesOf(cluster)))
-  if (x.asked(65, size(state.reportedCalls) !== 0)) {
+  if (!x.asked(64, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(64)
+  state.reportedCalls = x.wrote(65, intersect(state.calling, satellitesOf(cluster)))
+  if (x.asked(66, size(state.reportedCalls) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CallsInFlight$({ kind: 'CallsInFlight', ring: state.current, satellites: state.reportedCalls }),
@@ -671,8 +671,8 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: An
   matched: {
     if (msg.kind === 'CallsInFlight') {
       const { ring: its, satellites: calls } = msg
-      if (x.asked(66, same(its, state.current))) {
-        state.earlierCalls = x.wrote(67, put(state.earlierCalls, from2, calls))
+      if (x.asked(67, same(its, state.current))) {
+        state.earlierCalls = x.wrote(68, put(state.earlierCalls, from2, calls))
         break matched
       }
     }
@@ -685,20 +685,20 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: An
     endCall(x, from2, node)
   } else {}
   // the message is for another machine, or from an earlier ring
-  if (!x.asked(68, msg.kind === 'Misses')) return x.refuse(68)
+  if (!x.asked(69, msg.kind === 'Misses')) return x.refuse(69)
   if (msg.kind === 'Misses') {
     const { ring, satellites, vetted: theirs } = msg
     // the message is for another machine, or from an earlier ring
-    if (!x.asked(69, same(ring, state.current) && has(state.peers, from2))) return x.refuse(69)
-    state.vouched = x.wrote(70, union(state.vouched, theirs))
-    if (x.asked(71, satellites !== null)) {
+    if (!x.asked(70, same(ring, state.current) && has(state.peers, from2))) return x.refuse(70)
+    state.vouched = x.wrote(71, union(state.vouched, theirs))
+    if (x.asked(72, satellites !== null)) {
       state.agreed = x.wrote(
-        72,
+        73,
         intersect(state.agreed ?? satellites ?? emptySet<NodeId>(), satellites ?? emptySet<NodeId>()),
       )
     }
-    state.capable = x.wrote(73, union(state.capable, setOf<NodeId>([from2])))
-    if (x.asked(74, same(state.capable, state.peers))) {
+    state.capable = x.wrote(74, union(state.capable, setOf<NodeId>([from2])))
+    if (x.asked(75, same(state.capable, state.peers))) {
       x.emit(AllKnowSatellites$({ kind: 'AllKnowSatellites' }))
     }
   } else {}
@@ -707,32 +707,32 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: An
 /** spec/cluster/remote-nodes.mu:192 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
-  if (x.asked(75, state.phase === 'Dormant')) {
-    x.become(76, 'Tracking')
-    state.overdue = x.wrote(77, state.agreed)
-    state.vetted = x.wrote(78, state.vouched)
-    if (x.asked(79, !same(state.capable, state.peers))) {
+  if (x.asked(76, state.phase === 'Dormant')) {
+    x.become(77, 'Tracking')
+    state.overdue = x.wrote(78, state.agreed)
+    state.vetted = x.wrote(79, state.vouched)
+    if (x.asked(80, !same(state.capable, state.peers))) {
       beginRound(x)
     }
   }
   const added = without(satellites, state.listed)
-  state.listed = x.wrote(80, satellites)
-  state.acts = x.wrote(81, acting)
-  state.grace = x.wrote(82, wait)
-  if (x.asked(83, state.acts || state.overdue !== null)) {
-    state.overdue = x.wrote(84, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
+  state.listed = x.wrote(81, satellites)
+  state.acts = x.wrote(82, acting)
+  state.grace = x.wrote(83, wait)
+  if (x.asked(84, state.acts || state.overdue !== null)) {
+    state.overdue = x.wrote(85, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
   }
   for (const s of (redefined ? keysOf(state.liaisons) : without(keysOf(state.liaisons), state.listed)).items) {
     endSession(x, s)
   }
   state.awaited = x.wrote(
-    85,
+    86,
     union(
       intersect(state.awaited, state.listed),
       without(intersect(added, unclean), state.overdue ?? emptySet<NodeId>()),
     ),
   )
-  state.gained = x.wrote(86, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
+  state.gained = x.wrote(87, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
   review(x)
 }
 
@@ -741,30 +741,30 @@ function onGraceRenewed(x: RemoteNodesWork, { satellites }: GraceRenewed): void 
   const { state } = x
   const before2 = state.overdue
   if (before2 !== null) {
-    state.overdue = x.wrote(87, without(before2, satellites))
+    state.overdue = x.wrote(88, without(before2, satellites))
   } else {}
-  state.awaited = x.wrote(88, union(state.awaited, intersect(satellites, state.listed)))
-  state.timed = x.wrote(89, emptySet<NodeId>())
+  state.awaited = x.wrote(89, union(state.awaited, intersect(satellites, state.listed)))
+  state.timed = x.wrote(90, emptySet<NodeId>())
   review(x)
 }
 
 /** spec/cluster/remote-nodes.mu:225 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
-  state.linked = x.wrote(90, union(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(91, state.phase === 'Tracking')) return x.refuse(91) // the connection is announced on the next ring
-  state.gained = x.wrote(92, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(91, union(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(92, state.phase === 'Tracking')) return x.refuse(92) // the connection is announced on the next ring
+  state.gained = x.wrote(93, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
 /** spec/cluster/remote-nodes.mu:231 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
-  state.linked = x.wrote(93, without(state.linked, setOf<NodeId>([satellite])))
+  state.linked = x.wrote(94, without(state.linked, setOf<NodeId>([satellite])))
   // the next ring is only informed of open connections
-  if (!x.asked(94, state.phase === 'Tracking')) return x.refuse(94)
-  state.gained = x.wrote(95, without(state.gained, setOf<NodeId>([satellite])))
-  state.broken = x.wrote(96, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
+  if (!x.asked(95, state.phase === 'Tracking')) return x.refuse(95)
+  state.gained = x.wrote(96, without(state.gained, setOf<NodeId>([satellite])))
+  state.broken = x.wrote(97, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
@@ -772,7 +772,7 @@ function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
 function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
   // the report is from an earlier session
-  if (!x.asked(97, isCurrentSession(x, satellite, session, self))) return x.refuse(97)
+  if (!x.asked(98, isCurrentSession(x, satellite, session, self))) return x.refuse(98)
   x.emit(Announce$({
     kind: 'Announce',
     word: Relays$({ kind: 'Relays', satellite, tenure: session, account: report }),
@@ -785,51 +785,51 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
   matched: {
     if (msg.kind === 'Connects') {
       const { ring, gained: opened, broken: closed } = msg
-      if (x.asked(98, same(ring, state.current))) {
+      if (x.asked(99, same(ring, state.current))) {
         connect(x, from2, intersect(opened, state.listed), closed)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite, tenure: session, account: report } = msg
-      if (x.asked(99, isCurrentSession(x, satellite, session, from2))) {
+      if (x.asked(100, isCurrentSession(x, satellite, session, from2))) {
         deliverReport(x, satellite, report)
         break matched
       }
     }
     if (msg.kind === 'Noted') {
       const { ring: ring2 } = msg
-      if (x.asked(100, same(ring2, state.current))) {
-        state.silent = x.wrote(101, without(state.silent, setOf<NodeId>([from2])))
-        state.capable = x.wrote(102, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(103, size(state.silent) === 0)) {
-          state.noting = x.wrote(104, emptySet<NodeId>())
+      if (x.asked(101, same(ring2, state.current))) {
+        state.silent = x.wrote(102, without(state.silent, setOf<NodeId>([from2])))
+        state.capable = x.wrote(103, union(state.capable, setOf<NodeId>([from2])))
+        if (x.asked(104, size(state.silent) === 0)) {
+          state.noting = x.wrote(105, emptySet<NodeId>())
         }
         break matched
       }
     }
     if (msg.kind === 'GoesOn') {
       const { ring: ring3 } = msg
-      if (x.asked(105, same(ring3, state.current) && state.lulling)) {
-        state.lulling = x.wrote(106, false)
-        state.excused = x.wrote(107, state.awaited)
+      if (x.asked(106, same(ring3, state.current) && state.lulling)) {
+        state.lulling = x.wrote(107, false)
+        state.excused = x.wrote(108, state.awaited)
         break matched
       }
     }
     if (msg.kind === 'GivesUp') {
       const { ring: ring4, satellites } = msg
-      if (x.asked(108, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
+      if (x.asked(109, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
         x.emit(GraceExpired$({ kind: 'GraceExpired', satellites: intersect(satellites, state.timed) }))
-        state.overdue = x.wrote(109, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
-        state.awaited = x.wrote(110, without(state.awaited, intersect(satellites, state.timed)))
+        state.overdue = x.wrote(110, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
+        state.awaited = x.wrote(111, without(state.awaited, intersect(satellites, state.timed)))
         break matched
       }
     }
     if (msg.kind === 'RebootOver') {
       const { node } = msg
-      if (x.asked(111, has(state.listed, node))) {
+      if (x.asked(112, has(state.listed, node))) {
         endCall(x, from2, node)
-        if (x.asked(112, !isHeld(x, node))) {
+        if (x.asked(113, !isHeld(x, node))) {
           admit(x, setOf<NodeId>([node]))
         }
         break matched
@@ -837,7 +837,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
     }
     if (msg.kind === 'Fenced') {
       const { node: node2, done: done2 } = msg
-      if (x.asked(113, !done2 && has(state.turnedAway, node2))) {
+      if (x.asked(114, !done2 && has(state.turnedAway, node2))) {
         admit(x, setOf<NodeId>([node2]))
         break matched
       }
@@ -853,7 +853,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
 /**
  * A satellite that returns while it is being fenced is not used before the device has answered. The call would otherwise reboot it
  * under its new resources, and could not count as its fencing. `RemoteFencedOnce` (cluster/models/remote-fencing) checks that.
- * (spec/cluster/remote-nodes.mu:385)
+ * (spec/cluster/remote-nodes.mu:386)
  */
 function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void {
   const { state } = x
@@ -861,7 +861,7 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
     pairs(keepKeys(requests, state.listed)).filter(([n, request]) => request.action !== 'on').map(([n, request]) => n),
   )
   state.beingFenced = x.wrote(
-    114,
+    115,
     union(
       state.beingFenced,
       without(
@@ -871,73 +871,73 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
     ),
   )
   admit(x, without(state.requested, now))
-  state.requested = x.wrote(115, now)
+  state.requested = x.wrote(116, now)
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:392 */
+/** spec/cluster/remote-nodes.mu:393 */
 function onShoot(x: RemoteNodesWork, { node, action }: Shoot): void {
   const { state } = x
-  if (x.asked(116, among<string>(action, 'reboot', 'off'))) {
-    state.calling = x.wrote(117, union(state.calling, setOf<NodeId>([node])))
+  if (x.asked(117, among<string>(action, 'reboot', 'off'))) {
+    state.calling = x.wrote(118, union(state.calling, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster/remote-nodes.mu:395 */
+/** spec/cluster/remote-nodes.mu:396 */
 function onShot(x: RemoteNodesWork, { node }: Shot): void {
   const { state } = x
-  if (x.asked(118, has(state.reportedCalls, node))) {
+  if (x.asked(119, has(state.reportedCalls, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.calling = x.wrote(119, without(state.calling, setOf<NodeId>([node])))
-  state.reportedCalls = x.wrote(120, without(state.reportedCalls, setOf<NodeId>([node])))
+  state.calling = x.wrote(120, without(state.calling, setOf<NodeId>([node])))
+  state.reportedCalls = x.wrote(121, without(state.reportedCalls, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/remote-nodes.mu:412 */
+/** spec/cluster/remote-nodes.mu:413 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
-  if (!x.asked(121, has(state.listed, node))) return x.refuse(121) // the node is not a satellite
+  if (!x.asked(122, has(state.listed, node))) return x.refuse(122) // the node is not a satellite
   // this time the satellite gets its grace period
-  if (!x.asked(122, !has(state.graceSkipped, node))) return x.refuse(122)
-  state.switchedOff = x.wrote(123, union(state.switchedOff, setOf<NodeId>([node])))
+  if (!x.asked(123, !has(state.graceSkipped, node))) return x.refuse(123)
+  state.switchedOff = x.wrote(124, union(state.switchedOff, setOf<NodeId>([node])))
   x.arm(suspicion, 30000)
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:420 */
+/** spec/cluster/remote-nodes.mu:421 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
-  state.switchedOff = x.wrote(124, emptySet<NodeId>())
-  state.graceSkipped = x.wrote(125, emptySet<NodeId>())
+  state.switchedOff = x.wrote(125, emptySet<NodeId>())
+  state.graceSkipped = x.wrote(126, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:436 */
+/** spec/cluster/remote-nodes.mu:437 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(126, self === min(state.peers, '437:18'))) return x.refuse(126)
+  if (!x.asked(127, self === min(state.peers, '438:18'))) return x.refuse(127)
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:441 */
+/** spec/cluster/remote-nodes.mu:442 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(127, self === min(state.peers, '442:18'))) return x.refuse(127)
+  if (!x.asked(128, self === min(state.peers, '443:18'))) return x.refuse(128)
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:449 */
+/** spec/cluster/remote-nodes.mu:450 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
-  state.notices = x.wrote(128, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
+  state.notices = x.wrote(129, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
   for (const [s, h2] of pairs(keepKeys(cluster.hosts, keysOf(state.promises)))) {
-    if (x.asked(129, isParentOf(x, s) && valueAt(state.liaisons, s, '452:28').reported)) {
-      const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, s, '453:60').serial })
-      for (const [job, notice] of pairs(settlingStopsDue(transition, h2, valueAt(state.promises, s, '454:60')))) {
+    if (x.asked(130, isParentOf(x, s) && valueAt(state.liaisons, s, '453:28').reported)) {
+      const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, s, '454:60').serial })
+      for (const [job, notice] of pairs(settlingStopsDue(transition, h2, valueAt(state.promises, s, '455:60')))) {
         x.send(SettleStop$({ kind: 'SettleStop', session, job, notice }), s)
       }
     }
@@ -946,48 +946,48 @@ function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
 
 /**
  * This message precedes the result of the stop, and so any transition that could abandon the restart.
- * (spec/cluster/remote-nodes.mu:462)
+ * (spec/cluster/remote-nodes.mu:463)
  */
 function onRestartsPromised(x: RemoteNodesWork, { session, stops }: RestartsPromised, satellite: NodeId): void {
   const { self, state } = x
   // the report is from an earlier session
-  if (!x.asked(130, isCurrentSession(x, satellite, session, self))) return x.refuse(130)
+  if (!x.asked(131, isCurrentSession(x, satellite, session, self))) return x.refuse(131)
   state.promises = x.wrote(
-    131,
+    132,
     size(stops) === 0
       ? dropKeys(state.promises, setOf<NodeId>([satellite]))
       : merge(state.promises, mapOf<NodeId, SortedSet<Job>>([[satellite, stops]])),
   )
 }
 
-/** spec/cluster/remote-nodes.mu:468 */
+/** spec/cluster/remote-nodes.mu:469 */
 function onFallbackBegun(x: RemoteNodesWork): void {
   const { state } = x
-  state.notices = x.wrote(132, emptyMap<NodeId, SortedMap<Job, Notice>>())
+  state.notices = x.wrote(133, emptyMap<NodeId, SortedMap<Job, Notice>>())
 }
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:471)
+ * (spec/cluster/remote-nodes.mu:472)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(133, isParentOf(x, node) && valueAt(state.liaisons, node, '474:29').reported && !spared)) {
+  if (x.asked(134, isParentOf(x, node) && valueAt(state.liaisons, node, '475:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '479:58').serial })
+    const session = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '480:58').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure: session, directive, notice }))
   }
-  if (!x.asked(134, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(134) // the session continues
-  state.liaisons = x.wrote(135, dropKeys(state.liaisons, setOf<NodeId>([node])))
-  state.gained = x.wrote(136, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
-  state.awaited = x.wrote(137, without(state.awaited, setOf<NodeId>([node])))
+  if (!x.asked(135, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(135) // the session continues
+  state.liaisons = x.wrote(136, dropKeys(state.liaisons, setOf<NodeId>([node])))
+  state.gained = x.wrote(137, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
+  state.awaited = x.wrote(138, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:490 */
+/** spec/cluster/remote-nodes.mu:491 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -1037,15 +1037,16 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
     }
   }
   state.serial = x.wrote(12, int(state.serial + 1, '303:15'))
+  state.promises = x.wrote(13, dropKeys(state.promises, opened))
   for (const s2 of opened.items) {
-    if (x.asked(13, has(keysOf(state.liaisons), s2))) {
+    if (x.asked(14, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
     }
-    state.liaisons = x.wrote(14, put(state.liaisons, s2, Liaison$({ parent, serial: state.serial, reported: false })))
+    state.liaisons = x.wrote(15, put(state.liaisons, s2, Liaison$({ parent, serial: state.serial, reported: false })))
   }
-  if (!x.asked(15, parent === self)) return // another node is the parent
-  state.announcing = x.wrote(16, false)
-  state.gained = x.wrote(17, without(state.gained, intersect(opened, closed)))
+  if (!x.asked(16, parent === self)) return // another node is the parent
+  state.announcing = x.wrote(17, false)
+  state.gained = x.wrote(18, without(state.gained, intersect(opened, closed)))
   x.send(
     Enquire$({
       kind: 'Enquire',
@@ -1056,50 +1057,50 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:315) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:316) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(18, valueAt(state.liaisons, satellite, '316:10').reported)) return // the satellite had not reported
-  state.awaited = x.wrote(19, union(state.awaited, setOf<NodeId>([satellite])))
+  if (!x.asked(19, valueAt(state.liaisons, satellite, '317:10').reported)) return // the satellite had not reported
+  state.awaited = x.wrote(20, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
  * Ends a session. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:321)
+ * (spec/cluster/remote-nodes.mu:322)
  */
 function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
   forgetState(x, satellite)
-  state.liaisons = x.wrote(20, dropKeys(state.liaisons, setOf<NodeId>([satellite])))
-  state.gained = x.wrote(21, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
+  state.liaisons = x.wrote(21, dropKeys(state.liaisons, setOf<NodeId>([satellite])))
+  state.gained = x.wrote(22, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:328) */
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:329) */
 function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
     if (report.kind === 'WholeState') {
-      if (x.asked(22, isHeld(x, satellite))) {
-        state.turnedAway = x.wrote(23, union(state.turnedAway, setOf<NodeId>([satellite])))
+      if (x.asked(23, isHeld(x, satellite))) {
+        state.turnedAway = x.wrote(24, union(state.turnedAway, setOf<NodeId>([satellite])))
         break matched
       }
     }
     if (report.kind === 'WholeState') {
       const { own } = report
-      if (x.asked(24, !valueAt(state.liaisons, satellite, '331:33').reported)) {
+      if (x.asked(25, !valueAt(state.liaisons, satellite, '332:33').reported)) {
         state.liaisons = x.wrote(
-          25,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '332:9'), { reported: true })),
+          26,
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '333:9'), { reported: true })),
         )
-        state.unnoted = x.wrote(26, union(state.unnoted, setOf<NodeId>([satellite])))
-        state.awaited = x.wrote(27, without(state.awaited, setOf<NodeId>([satellite])))
-        state.overdue = x.wrote(28, without(state.overdue ?? emptySet<NodeId>(), setOf<NodeId>([satellite])))
-        if (x.asked(29, has(state.excused, satellite))) {
-          state.excused = x.wrote(30, emptySet<NodeId>())
+        state.unnoted = x.wrote(27, union(state.unnoted, setOf<NodeId>([satellite])))
+        state.awaited = x.wrote(28, without(state.awaited, setOf<NodeId>([satellite])))
+        state.overdue = x.wrote(29, without(state.overdue ?? emptySet<NodeId>(), setOf<NodeId>([satellite])))
+        if (x.asked(30, has(state.excused, satellite))) {
+          state.excused = x.wrote(31, emptySet<NodeId>())
         }
-        if (x.asked(31, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '339:33'))
+        if (x.asked(32, has(state.timed, satellite))) {
+          x.arm(patience, delay(state.grace, '340:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -1107,13 +1108,13 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
     }
     if (report.kind === 'JobResult') {
       const { job, ending } = report
-      if (x.asked(32, valueAt(state.liaisons, satellite, '342:36').reported)) {
+      if (x.asked(33, valueAt(state.liaisons, satellite, '343:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (report.kind === 'ShutdownWanted') {
-      if (x.asked(33, valueAt(state.liaisons, satellite, '347:28').reported)) {
+      if (x.asked(34, valueAt(state.liaisons, satellite, '348:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -1127,85 +1128,85 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
 
 /**
  * Starts a round of `StoredAck`. That message waits for the save of `seen` (see `savedBefore` in `cluster/stacks`).
- * (spec/cluster/remote-nodes.mu:353)
+ * (spec/cluster/remote-nodes.mu:354)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
-  state.noting = x.wrote(34, state.unnoted)
-  state.unnoted = x.wrote(35, emptySet<NodeId>())
-  state.silent = x.wrote(36, state.peers)
-  state.revised = x.wrote(37, false)
+  state.noting = x.wrote(35, state.unnoted)
+  state.unnoted = x.wrote(36, emptySet<NodeId>())
+  state.silent = x.wrote(37, state.peers)
+  state.revised = x.wrote(38, false)
   x.emit(RemotesSeen$({ kind: 'RemotesSeen', nodes: state.noting }))
   x.emit(Announce$({ kind: 'Announce', word: Noted$({ kind: 'Noted', ring: state.current }) }))
 }
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:364)
+ * outstanding. (spec/cluster/remote-nodes.mu:365)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
   announce(x)
-  if (x.asked(38, size(state.silent) === 0 && (size(state.unnoted) !== 0 || state.revised))) {
+  if (x.asked(39, size(state.silent) === 0 && (size(state.unnoted) !== 0 || state.revised))) {
     beginRound(x)
   }
-  state.timed = x.wrote(39, state.acts ? intersect(state.timed, state.awaited) : emptySet<NodeId>())
-  if (x.asked(40, size(state.timed) === 0)) {
+  state.timed = x.wrote(40, state.acts ? intersect(state.timed, state.awaited) : emptySet<NodeId>())
+  if (x.asked(41, size(state.timed) === 0)) {
     x.cancel(patience)
   }
-  if (x.asked(41, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
-    state.timed = x.wrote(42, state.awaited)
-    x.arm(patience, delay(state.grace, '371:7'))
+  if (x.asked(42, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
+    state.timed = x.wrote(43, state.awaited)
+    x.arm(patience, delay(state.grace, '372:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
-  state.excused = x.wrote(43, intersect(intersect(state.excused, missing), state.vetted))
+  state.excused = x.wrote(44, intersect(intersect(state.excused, missing), state.vetted))
   const excusable = !same(missing, state.excused) && subset(missing, state.vetted)
-  if (x.asked(44, excusable && !state.lulling)) {
+  if (x.asked(45, excusable && !state.lulling)) {
     x.arm(lull, 2000)
   }
-  if (x.asked(45, state.lulling && !excusable)) {
+  if (x.asked(46, state.lulling && !excusable)) {
     x.cancel(lull)
   }
-  state.lulling = x.wrote(46, excusable)
-  if (x.asked(47, size(state.silent) === 0 && same(missing, state.excused))) {
+  state.lulling = x.wrote(47, excusable)
+  if (x.asked(48, size(state.silent) === 0 && same(missing, state.excused))) {
     x.emit(Proceed$({ kind: 'Proceed', without: missing }))
   }
 }
 
-/** spec/cluster/remote-nodes.mu:400 */
+/** spec/cluster/remote-nodes.mu:401 */
 function endCall(x: RemoteNodesWork, fencer: NodeId, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(48, has(state.earlierCalls, fencer))) return // the member has reported no call
+  if (!x.asked(49, has(state.earlierCalls, fencer))) return // the member has reported no call
   state.earlierCalls = x.wrote(
-    49,
-    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '402:29'), setOf<NodeId>([satellite]))),
+    50,
+    put(state.earlierCalls, fencer, without(valueAt(state.earlierCalls, fencer, '403:29'), setOf<NodeId>([satellite]))),
   )
 }
 
 /**
  * Accepts these satellites again, and starts a new session for each one whose report was not accepted.
- * (spec/cluster/remote-nodes.mu:406)
+ * (spec/cluster/remote-nodes.mu:407)
  */
 function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
-  state.beingFenced = x.wrote(50, without(state.beingFenced, satellites))
+  state.beingFenced = x.wrote(51, without(state.beingFenced, satellites))
   for (const s of intersect(intersect(satellites, state.turnedAway), keysOf(state.liaisons)).items) {
     endSession(x, s)
   }
-  state.turnedAway = x.wrote(51, without(state.turnedAway, satellites))
+  state.turnedAway = x.wrote(52, without(state.turnedAway, satellites))
 }
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:427)
+ * once. (spec/cluster/remote-nodes.mu:428)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
   const lost = without(intersect(state.switchedOff, state.timed), keysOf(state.liaisons))
-  if (!x.asked(52, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
-  state.switchedOff = x.wrote(53, without(state.switchedOff, lost))
-  state.graceSkipped = x.wrote(54, union(state.graceSkipped, lost))
+  if (!x.asked(53, size(lost) !== 0)) return // no satellite that was switched off is in its grace period
+  state.switchedOff = x.wrote(54, without(state.switchedOff, lost))
+  state.graceSkipped = x.wrote(55, union(state.graceSkipped, lost))
   x.arm(suspicion, 30000)
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
@@ -1222,7 +1223,7 @@ function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boo
   return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '262:80').parent === self
 }
 
-/** spec/cluster/remote-nodes.mu:404 */
+/** spec/cluster/remote-nodes.mu:405 */
 function isHeld({ state }: RemoteNodesReading, satellite: NodeId): boolean {
   return has(state.beingFenced, satellite) || state.earlierCalls.values.some(calls => has(calls, satellite))
 }
@@ -1247,131 +1248,132 @@ const sites: readonly Site[] = [
   /* 10 */ { kind: 'assign', file, line: 244, column: 5, text: 'broken := {}', field: 'broken' },
   /* 11 */ { kind: 'if', file, line: 301, column: 10, text: 'remoteSessions[s].parent == parent' },
   /* 12 */ { kind: 'assign', file, line: 303, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 13 */ { kind: 'if', file, line: 305, column: 10, text: 's in keys(remoteSessions)' },
-  /* 14 */ { kind: 'assign', file, line: 306, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 15 */ { kind: 'when', file, line: 308, column: 10, text: 'parent == self', reason: 'another node is the parent' },
-  /* 16 */ { kind: 'assign', file, line: 309, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 17 */ { kind: 'assign', file, line: 310, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
-  /* 18 */ { kind: 'when', file, line: 316, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
-  /* 19 */ { kind: 'assign', file, line: 317, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 20 */ { kind: 'assign', file, line: 323, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
-  /* 21 */ { kind: 'assign', file, line: 324, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 22 */ { kind: 'where', file, line: 330, column: 27, text: 'isHeld(satellite)' },
-  /* 23 */ { kind: 'assign', file, line: 330, column: 48, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
-  /* 24 */ { kind: 'where', file, line: 331, column: 29, text: 'not remoteSessions[satellite].reported' },
-  /* 25 */ { kind: 'assign', file, line: 332, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
-  /* 26 */ { kind: 'assign', file, line: 333, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
-  /* 27 */ { kind: 'assign', file, line: 334, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 28 */ { kind: 'assign', file, line: 335, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 29 */ { kind: 'if', file, line: 337, column: 12, text: 'satellite in excused' },
-  /* 30 */ { kind: 'assign', file, line: 337, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 31 */ { kind: 'if', file, line: 339, column: 12, text: 'satellite in timed' },
-  /* 32 */ { kind: 'where', file, line: 342, column: 36, text: 'remoteSessions[satellite].reported' },
-  /* 33 */ { kind: 'where', file, line: 347, column: 28, text: 'remoteSessions[satellite].reported' },
-  /* 34 */ { kind: 'assign', file, line: 354, column: 5, text: 'storing := unstored', field: 'noting' },
-  /* 35 */ { kind: 'assign', file, line: 355, column: 5, text: 'unstored := {}', field: 'unnoted' },
-  /* 36 */ { kind: 'assign', file, line: 356, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 37 */ { kind: 'assign', file, line: 357, column: 5, text: 'revised := false', field: 'revised' },
-  /* 38 */ { kind: 'if', file, line: 366, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
-  /* 39 */ { kind: 'assign', file, line: 367, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 40 */ { kind: 'if', file, line: 368, column: 8, text: 'timed == {}' },
-  /* 41 */ { kind: 'if', file, line: 369, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 42 */ { kind: 'assign', file, line: 370, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 43 */ { kind: 'assign', file, line: 375, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 44 */ { kind: 'if', file, line: 377, column: 8, text: 'excusable and not resumePending' },
-  /* 45 */ { kind: 'if', file, line: 378, column: 8, text: 'resumePending and not excusable' },
-  /* 46 */ { kind: 'assign', file, line: 379, column: 5, text: 'resumePending := excusable', field: 'lulling' },
-  /* 47 */ { kind: 'if', file, line: 380, column: 8, text: 'silent == {} and missing == excused' },
-  /* 48 */ { kind: 'when', file, line: 401, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
-  /* 49 */ { kind: 'assign', file, line: 402, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
-  /* 50 */ { kind: 'assign', file, line: 407, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
-  /* 51 */ { kind: 'assign', file, line: 409, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
-  /* 52 */ { kind: 'when', file, line: 429, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
-  /* 53 */ { kind: 'assign', file, line: 430, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 54 */ { kind: 'assign', file, line: 431, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
-  /* 55 */ { kind: 'when', file, line: 142, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
-  /* 56 */ { kind: 'assign', file, line: 143, column: 5, text: 'defined := s.current.defined', field: 'defined' },
-  /* 57 */ { kind: 'assign', file, line: 146, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 58 */ { kind: 'assign', file, line: 147, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 59 */ { kind: 'when', file, line: 148, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
-  /* 60 */ { kind: 'assign', file, line: 149, column: 5, text: 'revised := true', field: 'revised' },
-  /* 61 */ { kind: 'assign', file, line: 151, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 62 */ { kind: 'assign', file, line: 158, column: 5, text: 'current := ring', field: 'current' },
-  /* 63 */ { kind: 'when', file, line: 174, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
-  /* 64 */ { kind: 'assign', file, line: 175, column: 5, text: 'reportedCalls := calling & satellitesOf(cluster)', field: 'reportedCalls' },
-  /* 65 */ { kind: 'if', file, line: 176, column: 8, text: 'reportedCalls != {}' },
-  /* 66 */ { kind: 'where', file, line: 182, column: 45, text: 'its == current' },
-  /* 67 */ { kind: 'assign', file, line: 182, column: 62, text: 'earlierCalls[from] := calls', field: 'earlierCalls' },
-  /* 68 */ { kind: 'when', file, line: 184, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 69 */ { kind: 'when', file, line: 184, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
-  /* 70 */ { kind: 'assign', file, line: 186, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 71 */ { kind: 'if', file, line: 187, column: 8, text: 'satellites != None' },
-  /* 72 */ { kind: 'assign', file, line: 187, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 73 */ { kind: 'assign', file, line: 188, column: 5, text: 'capable := capable + { from }', field: 'capable' },
-  /* 74 */ { kind: 'if', file, line: 189, column: 8, text: 'capable == peers' },
-  /* 75 */ { kind: 'if', file, line: 193, column: 8, text: 'phase == Dormant' },
-  /* 76 */ { kind: 'assign', file, line: 194, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 77 */ { kind: 'assign', file, line: 195, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 78 */ { kind: 'assign', file, line: 196, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 79 */ { kind: 'if', file, line: 199, column: 10, text: 'capable != peers' },
-  /* 80 */ { kind: 'assign', file, line: 202, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 81 */ { kind: 'assign', file, line: 203, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 82 */ { kind: 'assign', file, line: 204, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 83 */ { kind: 'if', file, line: 205, column: 8, text: 'acts or overdue != None' },
-  /* 84 */ { kind: 'assign', file, line: 205, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 85 */ { kind: 'assign', file, line: 210, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 86 */ { kind: 'assign', file, line: 211, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 87 */ { kind: 'assign', file, line: 216, column: 34, text: 'overdue := Some(before - satellites)', field: 'overdue' },
-  /* 88 */ { kind: 'assign', file, line: 217, column: 5, text: 'awaited := awaited + satellites & listed', field: 'awaited' },
-  /* 89 */ { kind: 'assign', file, line: 218, column: 5, text: 'timed := {}', field: 'timed' },
-  /* 90 */ { kind: 'assign', file, line: 226, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 91 */ { kind: 'when', file, line: 227, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
-  /* 92 */ { kind: 'assign', file, line: 228, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 93 */ { kind: 'assign', file, line: 232, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 94 */ { kind: 'when', file, line: 233, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
-  /* 95 */ { kind: 'assign', file, line: 234, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 96 */ { kind: 'assign', file, line: 235, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 97 */ { kind: 'when', file, line: 248, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 98 */ { kind: 'where', file, line: 268, column: 53, text: 'ring == current' },
-  /* 99 */ { kind: 'where', file, line: 269, column: 55, text: 'isCurrentSession(satellite, session, from)' },
-  /* 100 */ { kind: 'where', file, line: 273, column: 29, text: 'ring == current' },
-  /* 101 */ { kind: 'assign', file, line: 274, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 102 */ { kind: 'assign', file, line: 275, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 103 */ { kind: 'if', file, line: 276, column: 12, text: 'silent == {}' },
-  /* 104 */ { kind: 'assign', file, line: 276, column: 27, text: 'storing := {}', field: 'noting' },
-  /* 105 */ { kind: 'where', file, line: 278, column: 43, text: 'ring == current and resumePending' },
-  /* 106 */ { kind: 'assign', file, line: 279, column: 9, text: 'resumePending := false', field: 'lulling' },
-  /* 107 */ { kind: 'assign', file, line: 280, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 108 */ { kind: 'where', file, line: 282, column: 47, text: 'ring == current and acts and satellites meets timed' },
-  /* 109 */ { kind: 'assign', file, line: 284, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 110 */ { kind: 'assign', file, line: 285, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 111 */ { kind: 'where', file, line: 287, column: 30, text: 'node in listed' },
-  /* 112 */ { kind: 'if', file, line: 289, column: 12, text: 'not isHeld(node)' },
-  /* 113 */ { kind: 'where', file, line: 291, column: 35, text: 'not done and node in turnedAway' },
-  /* 114 */ { kind: 'assign', file, line: 387, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
-  /* 115 */ { kind: 'assign', file, line: 389, column: 5, text: 'requested := now', field: 'requested' },
-  /* 116 */ { kind: 'if', file, line: 393, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 117 */ { kind: 'assign', file, line: 393, column: 40, text: 'calling := calling + { node }', field: 'calling' },
-  /* 118 */ { kind: 'if', file, line: 396, column: 8, text: 'node in reportedCalls' },
-  /* 119 */ { kind: 'assign', file, line: 397, column: 5, text: 'calling := calling - { node }', field: 'calling' },
-  /* 120 */ { kind: 'assign', file, line: 398, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
-  /* 121 */ { kind: 'when', file, line: 413, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
-  /* 122 */ { kind: 'when', file, line: 414, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
-  /* 123 */ { kind: 'assign', file, line: 415, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 124 */ { kind: 'assign', file, line: 421, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 125 */ { kind: 'assign', file, line: 422, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
-  /* 126 */ { kind: 'when', file, line: 437, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 127 */ { kind: 'when', file, line: 442, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
-  /* 128 */ { kind: 'assign', file, line: 450, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 129 */ { kind: 'if', file, line: 452, column: 10, text: 'isParentOf(s) and remoteSessions[s].reported' },
-  /* 130 */ { kind: 'when', file, line: 463, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
-  /* 131 */ { kind: 'assign', file, line: 464, column: 5, text: 'promises := if stops == {} then promises - { satellite } else promises + { satellite: stops }', field: 'promises' },
-  /* 132 */ { kind: 'assign', file, line: 468, column: 22, text: 'notices := {}', field: 'notices' },
-  /* 133 */ { kind: 'if', file, line: 474, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
-  /* 134 */ { kind: 'when', file, line: 482, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
-  /* 135 */ { kind: 'assign', file, line: 483, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
-  /* 136 */ { kind: 'assign', file, line: 484, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 137 */ { kind: 'assign', file, line: 485, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 13 */ { kind: 'assign', file, line: 304, column: 5, text: 'promises := promises - opened', field: 'promises' },
+  /* 14 */ { kind: 'if', file, line: 306, column: 10, text: 's in keys(remoteSessions)' },
+  /* 15 */ { kind: 'assign', file, line: 307, column: 7, text: 'remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 16 */ { kind: 'when', file, line: 309, column: 10, text: 'parent == self', reason: 'another node is the parent' },
+  /* 17 */ { kind: 'assign', file, line: 310, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 18 */ { kind: 'assign', file, line: 311, column: 5, text: 'gained := gained - opened & closed', field: 'gained' },
+  /* 19 */ { kind: 'when', file, line: 317, column: 10, text: 'remoteSessions[satellite].reported', reason: 'the satellite had not reported' },
+  /* 20 */ { kind: 'assign', file, line: 318, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 21 */ { kind: 'assign', file, line: 324, column: 5, text: 'remoteSessions := remoteSessions - { satellite }', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 325, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 23 */ { kind: 'where', file, line: 331, column: 27, text: 'isHeld(satellite)' },
+  /* 24 */ { kind: 'assign', file, line: 331, column: 48, text: 'turnedAway := turnedAway + { satellite }', field: 'turnedAway' },
+  /* 25 */ { kind: 'where', file, line: 332, column: 29, text: 'not remoteSessions[satellite].reported' },
+  /* 26 */ { kind: 'assign', file, line: 333, column: 9, text: 'remoteSessions[satellite].reported := true', field: 'liaisons' },
+  /* 27 */ { kind: 'assign', file, line: 334, column: 9, text: 'unstored := unstored + { satellite }', field: 'unnoted' },
+  /* 28 */ { kind: 'assign', file, line: 335, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 29 */ { kind: 'assign', file, line: 336, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 30 */ { kind: 'if', file, line: 338, column: 12, text: 'satellite in excused' },
+  /* 31 */ { kind: 'assign', file, line: 338, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 32 */ { kind: 'if', file, line: 340, column: 12, text: 'satellite in timed' },
+  /* 33 */ { kind: 'where', file, line: 343, column: 36, text: 'remoteSessions[satellite].reported' },
+  /* 34 */ { kind: 'where', file, line: 348, column: 28, text: 'remoteSessions[satellite].reported' },
+  /* 35 */ { kind: 'assign', file, line: 355, column: 5, text: 'storing := unstored', field: 'noting' },
+  /* 36 */ { kind: 'assign', file, line: 356, column: 5, text: 'unstored := {}', field: 'unnoted' },
+  /* 37 */ { kind: 'assign', file, line: 357, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 38 */ { kind: 'assign', file, line: 358, column: 5, text: 'revised := false', field: 'revised' },
+  /* 39 */ { kind: 'if', file, line: 367, column: 8, text: 'silent == {} and (unstored != {} or revised)' },
+  /* 40 */ { kind: 'assign', file, line: 368, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 41 */ { kind: 'if', file, line: 369, column: 8, text: 'timed == {}' },
+  /* 42 */ { kind: 'if', file, line: 370, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 43 */ { kind: 'assign', file, line: 371, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 44 */ { kind: 'assign', file, line: 376, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 45 */ { kind: 'if', file, line: 378, column: 8, text: 'excusable and not resumePending' },
+  /* 46 */ { kind: 'if', file, line: 379, column: 8, text: 'resumePending and not excusable' },
+  /* 47 */ { kind: 'assign', file, line: 380, column: 5, text: 'resumePending := excusable', field: 'lulling' },
+  /* 48 */ { kind: 'if', file, line: 381, column: 8, text: 'silent == {} and missing == excused' },
+  /* 49 */ { kind: 'when', file, line: 402, column: 10, text: 'fencer in earlierCalls', reason: 'the member has reported no call' },
+  /* 50 */ { kind: 'assign', file, line: 403, column: 5, text: 'earlierCalls[fencer] := earlierCalls[fencer] - { satellite }', field: 'earlierCalls' },
+  /* 51 */ { kind: 'assign', file, line: 408, column: 5, text: 'beingFenced := beingFenced - satellites', field: 'beingFenced' },
+  /* 52 */ { kind: 'assign', file, line: 410, column: 5, text: 'turnedAway := turnedAway - satellites', field: 'turnedAway' },
+  /* 53 */ { kind: 'when', file, line: 430, column: 10, text: 'lost != {}', reason: 'no satellite that was switched off is in its grace period' },
+  /* 54 */ { kind: 'assign', file, line: 431, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 55 */ { kind: 'assign', file, line: 432, column: 5, text: 'graceSkipped := graceSkipped + lost', field: 'graceSkipped' },
+  /* 56 */ { kind: 'when', file, line: 142, column: 10, text: 'stored is Some(s)', reason: 'no configuration is stored yet' },
+  /* 57 */ { kind: 'assign', file, line: 143, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 58 */ { kind: 'assign', file, line: 146, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 59 */ { kind: 'assign', file, line: 147, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 60 */ { kind: 'when', file, line: 148, column: 10, text: 'phase == Tracking', reason: 'all members store it before they report overdue satellites' },
+  /* 61 */ { kind: 'assign', file, line: 149, column: 5, text: 'revised := true', field: 'revised' },
+  /* 62 */ { kind: 'assign', file, line: 151, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 63 */ { kind: 'assign', file, line: 158, column: 5, text: 'current := ring', field: 'current' },
+  /* 64 */ { kind: 'when', file, line: 174, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'the CIB has no satellites, or the ring has ended' },
+  /* 65 */ { kind: 'assign', file, line: 175, column: 5, text: 'reportedCalls := calling & satellitesOf(cluster)', field: 'reportedCalls' },
+  /* 66 */ { kind: 'if', file, line: 176, column: 8, text: 'reportedCalls != {}' },
+  /* 67 */ { kind: 'where', file, line: 182, column: 45, text: 'its == current' },
+  /* 68 */ { kind: 'assign', file, line: 182, column: 62, text: 'earlierCalls[from] := calls', field: 'earlierCalls' },
+  /* 69 */ { kind: 'when', file, line: 184, column: 10, text: 'msg is OverdueSatellites(ring, satellites, theirs) and ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 70 */ { kind: 'when', file, line: 184, column: 65, text: 'ring == current and from in peers', reason: 'the message is for another machine, or from an earlier ring' },
+  /* 71 */ { kind: 'assign', file, line: 186, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 72 */ { kind: 'if', file, line: 187, column: 8, text: 'satellites != None' },
+  /* 73 */ { kind: 'assign', file, line: 187, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 74 */ { kind: 'assign', file, line: 188, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 75 */ { kind: 'if', file, line: 189, column: 8, text: 'capable == peers' },
+  /* 76 */ { kind: 'if', file, line: 193, column: 8, text: 'phase == Dormant' },
+  /* 77 */ { kind: 'assign', file, line: 194, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 78 */ { kind: 'assign', file, line: 195, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 79 */ { kind: 'assign', file, line: 196, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 80 */ { kind: 'if', file, line: 199, column: 10, text: 'capable != peers' },
+  /* 81 */ { kind: 'assign', file, line: 202, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 82 */ { kind: 'assign', file, line: 203, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 83 */ { kind: 'assign', file, line: 204, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 84 */ { kind: 'if', file, line: 205, column: 8, text: 'acts or overdue != None' },
+  /* 85 */ { kind: 'assign', file, line: 205, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 86 */ { kind: 'assign', file, line: 210, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 87 */ { kind: 'assign', file, line: 211, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 88 */ { kind: 'assign', file, line: 216, column: 34, text: 'overdue := Some(before - satellites)', field: 'overdue' },
+  /* 89 */ { kind: 'assign', file, line: 217, column: 5, text: 'awaited := awaited + satellites & listed', field: 'awaited' },
+  /* 90 */ { kind: 'assign', file, line: 218, column: 5, text: 'timed := {}', field: 'timed' },
+  /* 91 */ { kind: 'assign', file, line: 226, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 92 */ { kind: 'when', file, line: 227, column: 10, text: 'phase == Tracking', reason: 'the connection is announced on the next ring' },
+  /* 93 */ { kind: 'assign', file, line: 228, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 94 */ { kind: 'assign', file, line: 232, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 95 */ { kind: 'when', file, line: 233, column: 10, text: 'phase == Tracking', reason: 'the next ring is only informed of open connections' },
+  /* 96 */ { kind: 'assign', file, line: 234, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 97 */ { kind: 'assign', file, line: 235, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 98 */ { kind: 'when', file, line: 248, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 99 */ { kind: 'where', file, line: 268, column: 53, text: 'ring == current' },
+  /* 100 */ { kind: 'where', file, line: 269, column: 55, text: 'isCurrentSession(satellite, session, from)' },
+  /* 101 */ { kind: 'where', file, line: 273, column: 29, text: 'ring == current' },
+  /* 102 */ { kind: 'assign', file, line: 274, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 103 */ { kind: 'assign', file, line: 275, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 104 */ { kind: 'if', file, line: 276, column: 12, text: 'silent == {}' },
+  /* 105 */ { kind: 'assign', file, line: 276, column: 27, text: 'storing := {}', field: 'noting' },
+  /* 106 */ { kind: 'where', file, line: 278, column: 43, text: 'ring == current and resumePending' },
+  /* 107 */ { kind: 'assign', file, line: 279, column: 9, text: 'resumePending := false', field: 'lulling' },
+  /* 108 */ { kind: 'assign', file, line: 280, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 109 */ { kind: 'where', file, line: 282, column: 47, text: 'ring == current and acts and satellites meets timed' },
+  /* 110 */ { kind: 'assign', file, line: 284, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 111 */ { kind: 'assign', file, line: 285, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 112 */ { kind: 'where', file, line: 287, column: 30, text: 'node in listed' },
+  /* 113 */ { kind: 'if', file, line: 289, column: 12, text: 'not isHeld(node)' },
+  /* 114 */ { kind: 'where', file, line: 291, column: 35, text: 'not done and node in turnedAway' },
+  /* 115 */ { kind: 'assign', file, line: 388, column: 5, text: 'beingFenced := beingFenced + (now - requested - { n for n, s in remoteSessions where s.reported })', field: 'beingFenced' },
+  /* 116 */ { kind: 'assign', file, line: 390, column: 5, text: 'requested := now', field: 'requested' },
+  /* 117 */ { kind: 'if', file, line: 394, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 118 */ { kind: 'assign', file, line: 394, column: 40, text: 'calling := calling + { node }', field: 'calling' },
+  /* 119 */ { kind: 'if', file, line: 397, column: 8, text: 'node in reportedCalls' },
+  /* 120 */ { kind: 'assign', file, line: 398, column: 5, text: 'calling := calling - { node }', field: 'calling' },
+  /* 121 */ { kind: 'assign', file, line: 399, column: 5, text: 'reportedCalls := reportedCalls - { node }', field: 'reportedCalls' },
+  /* 122 */ { kind: 'when', file, line: 414, column: 10, text: 'node in listed', reason: 'the node is not a satellite' },
+  /* 123 */ { kind: 'when', file, line: 415, column: 10, text: 'node not in graceSkipped', reason: 'this time the satellite gets its grace period' },
+  /* 124 */ { kind: 'assign', file, line: 416, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 125 */ { kind: 'assign', file, line: 422, column: 5, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 126 */ { kind: 'assign', file, line: 423, column: 5, text: 'graceSkipped := {}', field: 'graceSkipped' },
+  /* 127 */ { kind: 'when', file, line: 438, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 128 */ { kind: 'when', file, line: 443, column: 10, text: 'self == min(peers)', reason: 'only the member with the lowest id sends this' },
+  /* 129 */ { kind: 'assign', file, line: 451, column: 5, text: 'notices := { s: recoveryHintsOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 130 */ { kind: 'if', file, line: 453, column: 10, text: 'isParentOf(s) and remoteSessions[s].reported' },
+  /* 131 */ { kind: 'when', file, line: 464, column: 10, text: 'isCurrentSession(satellite, session, self)', reason: 'the report is from an earlier session' },
+  /* 132 */ { kind: 'assign', file, line: 465, column: 5, text: 'promises := if stops == {} then promises - { satellite } else promises + { satellite: stops }', field: 'promises' },
+  /* 133 */ { kind: 'assign', file, line: 469, column: 22, text: 'notices := {}', field: 'notices' },
+  /* 134 */ { kind: 'if', file, line: 475, column: 8, text: 'isParentOf(node) and remoteSessions[node].reported and not spared' },
+  /* 135 */ { kind: 'when', file, line: 483, column: 10, text: 'directive == Dismiss', reason: 'the session continues' },
+  /* 136 */ { kind: 'assign', file, line: 484, column: 5, text: 'remoteSessions := remoteSessions - { node }', field: 'liaisons' },
+  /* 137 */ { kind: 'assign', file, line: 485, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 138 */ { kind: 'assign', file, line: 486, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1472,7 +1474,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '66b3c89917882c407d4f241b28b40671c5ff749f9f40b6a4d53a709e73a46834',
+  hash: '9bb58a51c64124eb38e30b8676139ea111e7df6909afce08765af4ba06ac3095',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -102,9 +102,11 @@ machine RemoteExecutor {
     send SendReport(session: t, report: report) to currentParent ?? self
   }
 
+  fn isCurrent(theirs: RemoteSession, peer: Node): bool =
+    sessionValid and currentParent == Some(peer) and session == Some(theirs)
+
   on RemoteCommand(session: theirs, directive, notice, call) from peer in Working {
-    when sessionValid and currentParent == Some(peer) and session == Some(theirs)
-      else "the command is not from the current session"
+    when isCurrent(theirs, peer) else "the command is not from the current session"
     match directive {
       BeginJob(job, action, now) => {
         fatal := now
@@ -137,8 +139,7 @@ machine RemoteExecutor {
     send RestartsPromised(session: t, stops) to currentParent ?? self
   }
   on SettleStop(session: theirs, job, notice) from peer in Working {
-    when sessionValid and currentParent == Some(peer) and session == Some(theirs)
-      else "the command is not from the current session"
+    when isCurrent(theirs, peer) else "the command is not from the current session"
     emit SettlingOrdered(job, notice)
   }
   ignore RequestState, RemoteCommand, SettleStop in Dismissed because "the daemon only waits for its agents to end"

@@ -301,6 +301,7 @@ machine RemoteNodes {
       if remoteSessions[s].parent == parent { endSession(s) }
     }
     serial := serial + 1
+    promises := promises - opened
     for s in opened {
       if s in keys(remoteSessions) { forgetState(s) }
       remoteSessions[s] := RemoteSessionState(parent: parent, serial: serial, reported: false)

@@ -18,7 +18,7 @@ mutant DropsThePromise of Executor on RecoverySettles {
 
 /// Every later transition has another settling stop.
 mutant SettlesAgain of Executor on RecoverySettles {
-  change `promised := promised - { stop }` to ``
+  change `promise(promised - { stop })` to ``
   caught by onlyIfAsked
 }
 
