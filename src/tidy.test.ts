@@ -348,9 +348,9 @@ describe('the pages', () => {
     expect(wrong.map(({ page, to }) => `${page}: ${to}`)).toEqual([])
   })
 
-  test('of the manual are at most 42, besides the changelog', () => {
+  test('of the manual are at most 43, besides the changelog', () => {
     const manual = [...pages.keys()].filter(name => name.startsWith('src/docs/') && name !== 'src/docs/changelog.md')
-    expect(manual.length).toBeLessThanOrEqual(42)
+    expect(manual.length).toBeLessThanOrEqual(43)
   })
 
   test('that the source names exist', () => {

@@ -145,7 +145,7 @@ const neverSeen: Scenario = {
   },
 }
 
-/** Both halves of a pair reach the satellite. The loser goes off without a word, and only after the grace period. */
+/** Both halves of a pair reach the satellite. The loser loses its power, and only after the grace period. */
 const pairSplits: Scenario = {
   name: 'pair-splits',
   nodes: [3],

@@ -88,10 +88,9 @@ export function application({ node, socket, group, opens, random }: Options): Ap
     while (isOpen) {
       const body = `op ${node} ${++sent}`
       const padded = body.padEnd(random.between(0, 9) === 0 ? 5000 : 0)
-      await client.send(Buffer.from(padded)).then(
-        () => history.push({ event: 'sent', body }),
-        () => undefined,
-      )
+      // The answer may be read together with later events, so the entry cannot wait for it.
+      history.push({ event: 'sent', body })
+      await client.send(Buffer.from(padded)).catch(() => history.push({ event: 'refused', body }))
       await sleep(random.between(0, 1) * random.between(0, 200))
       if (!isWanted) await client.close()
     }

@@ -10,7 +10,7 @@ interface Name {
   readonly generation: number
 }
 
-/** An event that the process has received, or something that it has done: `join`, `sent` or `closed`. */
+/** An event that the process has received, or something that it has done: `join`, `sent`, `refused` or `closed`. */
 export interface Entry {
   readonly event: string
   readonly stamp?: { readonly ring: string; readonly round: number; readonly position: number }
@@ -121,7 +121,8 @@ function* checkOperations(entries: readonly Entry[]): Generator<string> {
   const [had, latest] = [new Set<string>(), new Map<string, number>()]
   for (const { event, body = '' } of entries) {
     if (event === 'join' || event === 'evicted') pending = []
-    if (event === 'sent' && !had.has(body)) pending.push(body)
+    if (event === 'sent') pending.push(body)
+    if (event === 'refused') pending = pending.filter(one => one !== body)
     const [kind, sender = '', number] = body.split(' ')
     if (event !== 'message' || kind !== 'op') continue
     if (had.has(body)) yield `${body} was delivered twice`

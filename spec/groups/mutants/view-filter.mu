@@ -82,7 +82,8 @@ mutant WallClock of ViewFilter on Views3 {
 
 /// After an even split, both halves are evicted.
 mutant BothEvict of ViewFilter on Views4 {
-  change `None => Waits(if size(parts(x)) == 1 then Behind else SeveralDirty)` to `None => Goes(viewOf(x, (x.reports[min(active(x))].view ?? viewOf(x, x.at, {}, {})).id.lineage, {}, {}))`
+  change `None => Waits(if size(parts(x)) == 1 then Behind else SeveralDirty)` to `None => Goes(viewOf(x,
+    (x.reports[min(active(x))].view ?? viewOf(x, x.at, {}, {})).id.lineage, {}, {}))`
   caught by someoneStays
 }
 

@@ -7,10 +7,15 @@ export async function watchFencing(node: Ask): Promise<() => Promise<readonly st
     (await node<{ readonly events: readonly FencingEvent[] }>({ do: 'fence-history' })).events.filter(
       one => one.status === 'success' && one.action !== 'on' && one.via !== 'confirmation',
     )
-  // The name is no part of the key, because a node that leaves the CIB loses it.
-  const keyOf = ({ action, at }: FencingEvent): string => `${action} ${at}`
-  const known = new Set((await fencings()).map(keyOf))
-  return async () => [...new Set((await fencings()).flatMap(one => (known.has(keyOf(one)) ? [] : one.target)))]
+  const lacking = (some: readonly FencingEvent[], others: readonly FencingEvent[]): FencingEvent[] =>
+    some.filter(one => !others.some(other => other.target === one.target && other.at === one.at))
+  const before = await fencings()
+  return async () => {
+    const after = await fencings()
+    // A node that leaves the CIB loses its name in the history.
+    const renamed = new Set(lacking(before, after).map(one => one.at))
+    return [...new Set(lacking(after, before).flatMap(one => (renamed.has(one.at) ? [] : one.target)))]
+  }
 }
 
 export const fencedText = (name: string): string => `${name} was fenced meanwhile (muster fence history)`

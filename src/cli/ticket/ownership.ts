@@ -1,7 +1,7 @@
 import { printOwner } from '../../report/status-text.ts'
-import { grantWarning } from '../../report/ticket-warnings.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import type { SiteTicket } from '../../runtime/resources/tickets/by-hand.ts'
+import { grantWarning } from '../../runtime/resources/tickets/warnings.ts'
 import type { Answer, TicketStatus } from '../../runtime/tickets/ticket.ts'
 import type { Action, Ask, Outcome } from './action.ts'
 

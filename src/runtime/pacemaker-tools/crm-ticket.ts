@@ -1,7 +1,7 @@
 import { shellWord } from '../../core/shell.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
-import { grantWarning } from '../../report/ticket-warnings.ts'
+import { grantWarning } from '../resources/tickets/warnings.ts'
 import { exit, ToolError } from './exit.ts'
 import { defineTool, lastOf, type Tool } from './tool.ts'
 
