@@ -111,7 +111,7 @@ function* checkProcess(
     }
     if (event !== 'message' || !name) continue
     if (!isOpen || current !== views.get(textOf(name))) yield `${body} was delivered outside its view`
-    current?.deliveries.get(node)?.push(body)
+    current?.deliveries.get(node)?.push(`${body} from ${entry.node}`)
   }
 }
 

@@ -92,6 +92,8 @@ export const scenes: readonly Scene[] = [
       frozen.pause()
       await inView(stage, [1, 2, 3])
       frozen.resume()
+      // A ring that ends before its quorum is known leaves no side that has had quorum throughout.
+      await inView(stage, [1, 2, 3, 5])
       await killed.start()
       await inView(stage, ids)
     },

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -60,7 +60,7 @@ export async function views(): Promise<SuiteResult> {
   }
   record('the traces', await recheckStores([folder]))
   if (failures.length === 0) rmSync(folder, { recursive: true })
-  else told.push(`traces are in ${folder}`)
+  else told.push(`traces and logs are in ${folder}`)
   return { suite: 'views', matched: played - failures.length, played, looks, failures, leftOut: [], told }
 }
 
@@ -75,7 +75,7 @@ function withoutOneDelivery(history: readonly Entry[]): readonly Entry[] {
 
 async function stageIn(folder: string, seed: number): Promise<Stage> {
   const text = confText({
-    totem: { transport: 'udpu', token: Number(process.env.MUSTER_TOKEN ?? 2000), token_coefficient: 0 },
+    totem: { transport: 'udpu', token: Number(process.env.MUSTER_TOKEN ?? 4000), token_coefficient: 0 },
     nodes: ids.map(id => ({ nodeid: id, name: `n${id}`, ring0_addr: `127.95.9.${id}` })),
   })
   const config = path.join(folder, 'corosync.conf')
@@ -83,7 +83,15 @@ async function stageIn(folder: string, seed: number): Promise<Stage> {
   const home = (id: number): string => path.join(folder, `node-${id}`)
   const more = groups.flatMap(one => (one.opens ? [] : ['--views', one.group]))
   const nodes = ids.map(id =>
-    nodeProcess({ id, config, folder: home(id), seed: seed + id, more, startLimit: 120_000, log: () => undefined }),
+    nodeProcess({
+      id,
+      config,
+      folder: home(id),
+      seed: seed + id,
+      more,
+      startLimit: 120_000,
+      log: line => appendFileSync(path.join(folder, 'log'), `${line}\n`),
+    }),
   )
   const applications = new Map(
     groups.map(one => [
