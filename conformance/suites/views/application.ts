@@ -91,7 +91,7 @@ export function application({ node, socket, group, opens, random }: Options): Ap
       // The answer may be read together with later events, so the entry cannot wait for it.
       history.push({ event: 'sent', body })
       await client.send(Buffer.from(padded)).catch(() => history.push({ event: 'refused', body }))
-      await sleep(random.between(0, 1) * random.between(0, 200))
+      await sleep(random.between(0, 1) * random.between(0, 1200))
       if (!isWanted) await client.close()
     }
     history.push({ event: 'closed' })

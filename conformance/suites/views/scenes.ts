@@ -72,6 +72,14 @@ async function choose(stage: Stage, node: number): Promise<void> {
   stage.chosen.push(...at(stage, [node]).map(one => latest(one)?.view?.lineage ?? ''))
 }
 
+/** After a ring that has ended before its quorum was known, no side is known to have had quorum throughout. The operator then chooses. */
+async function reunite(stage: Stage): Promise<void> {
+  const isUndecided = (entry: Entry): boolean => entry.reason === 'several-dirty'
+  await expect('the groups settle', at(stage, ids), entry => isUndecided(entry) || entry.members?.length === ids.length)
+  if (at(stage, ids).some(one => isUndecided(latest(one) as Entry))) await choose(stage, 1)
+  await inView(stage, ids)
+}
+
 export const scenes: readonly Scene[] = [
   { name: 'all groups form', play: stage => inView(stage, ids) },
   {
@@ -81,7 +89,7 @@ export const scenes: readonly Scene[] = [
       await inView(stage, [1, 2, 3])
       await blocked(stage, [4, 5], 'no-quorum')
       await heal(stage)
-      await inView(stage, ids)
+      await reunite(stage)
     },
   },
   {
@@ -92,10 +100,8 @@ export const scenes: readonly Scene[] = [
       frozen.pause()
       await inView(stage, [1, 2, 3])
       frozen.resume()
-      // A ring that ends before its quorum is known leaves no side that has had quorum throughout.
-      await inView(stage, [1, 2, 3, 5])
       await killed.start()
-      await inView(stage, ids)
+      await reunite(stage)
     },
   },
   {
