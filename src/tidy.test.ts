@@ -34,6 +34,7 @@ const anything = [
     'advise',
     'policy',
     'diagnose',
+    'history',
     'editor',
     'project',
   ],
@@ -52,8 +53,9 @@ const mayImport: Record<string, readonly string[]> = {
   os: [],
   client: ['formats', 'os'],
   policy: ['core', 'formats', 'gen'],
-  diagnose: ['core', 'explore', 'formats', 'gen', 'policy', 'advise', 'runtime/ring', 'report'],
-  report: [...language, 'explore', 'trace', ...running, ...services, 'simulate'],
+  diagnose: ['core', 'explore', 'formats', 'gen', 'policy', 'advise', 'runtime/ring', 'report', 'history'],
+  history: ['core', 'gen', 'trace', 'runtime/resources'],
+  report: [...language, 'explore', 'trace', 'history', ...running, ...services, 'simulate'],
   'runtime/host': ['core', 'trace', 'os'],
   'runtime/ring': ring,
   'runtime/protocol': groups,
@@ -239,6 +241,7 @@ describe('tidy', () => {
       'src/advise/corosync/matrix-worker.ts',
       'src/spec-loader/keep-trees.ts',
       'src/cli/bundle/build.ts',
+      'src/report/page/main.ts',
       'conformance/lab/hosts/observer.ts',
       'conformance/lab/checker-thread.ts',
       'conformance/suites/listeners/load.ts',
@@ -256,6 +259,7 @@ describe('tidy', () => {
       'conformance/main.ts',
       'conformance/suites/booth/delay-relay.ts',
       'conformance/suites/live/bench-ring.ts',
+      'conformance/suites/viewer/picture.ts',
     ]
     const byName = new Map(all.map(source => [source.file, source]))
     const seen = new Set<string>()

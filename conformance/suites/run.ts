@@ -57,6 +57,7 @@ import { soak } from './soak/suite.ts'
 import { spin } from './spin/suite.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from './suite.ts'
 import { survival } from './survival/suite.ts'
+import { timelines } from './timelines/suite.ts'
 import { tlaReferences } from './tla/references.ts'
 import { tla } from './tla/suite.ts'
 import { recordTraces, traces } from './traces/suite.ts'
@@ -98,6 +99,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'pacemaker-outputs': pacemakerOutputs,
   failovers,
   'failovers-live': failoversLive,
+  timelines,
   injected,
   'injected-live': injectedLive,
   histories,
@@ -144,6 +146,7 @@ const daemons = [
   'services',
   'oracle',
   'failovers-live',
+  'timelines',
   'injected-live',
   'histories-live',
   'sequences-live',

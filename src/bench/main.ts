@@ -30,6 +30,7 @@ import { benchSatellites } from './satellites/satellites.ts'
 import { benchSimulatedSatellites } from './satellites-simulated.ts'
 import { benchSimulation } from './simulation.ts'
 import { benchSmallCheck } from './small-check.ts'
+import { benchTimeline } from './timeline.ts'
 import { benchTools } from './tools.ts'
 
 /** The benchmarks of `npm run bench -- NAME…`. Only figures from one run on one machine are comparable. */
@@ -58,6 +59,7 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   satellites: () => benchSatellites(line),
   simulation: () => benchSimulation(line),
   'small-check': () => benchSmallCheck(line),
+  timeline: () => benchTimeline(line),
   tools: () => benchTools(line),
 }
 

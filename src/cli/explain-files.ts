@@ -5,6 +5,7 @@ import { hasUnnamedFact } from '../diagnose/facts/unnamed.ts'
 import { reportDiagnosis, reportRoutine } from '../diagnose/report/text.ts'
 import { constraintTroubles } from '../diagnose/status/constraints.ts'
 import { isMessage } from '../diagnose/status/messages.ts'
+import { withoutOtherSites } from '../diagnose/status/other-sites.ts'
 import { type Placements, stoppedIn, withPlacements } from '../diagnose/status/placements.ts'
 import { placementText, sortedTroubles, troublesIn } from '../diagnose/status/status.ts'
 import type { StatusText } from '../diagnose/status/trouble.ts'
@@ -81,7 +82,7 @@ async function explain(
   traces: TraceAnswer | undefined,
 ): Promise<number> {
   const logs: string[] = []
-  const statuses: StatusText[] = []
+  const outputs: StatusText[] = []
   const configurations: StatusText[] = []
   const cibs: string[] = []
   let isAllRead = true
@@ -97,7 +98,7 @@ async function explain(
     const isOutput = () => !isOfLog && named.includes(argument) && !isConfiguration(text) && hasMessage(text)
     const kinds = [
       isOfLog && logs.push(argument),
-      (isStatus(text) || hasStatus(file) || isOutput()) && statuses.push({ file: nameOf(file), text }),
+      (isStatus(text) || hasStatus(file) || isOutput()) && outputs.push({ file: nameOf(file), text }),
       isConfiguration(text) && configurations.push({ file: nameOf(file), text }),
     ]
     if (/^\s*(?:<\?xml.*\s*)?<cib\s/.test(text) && text.includes('<node_state ')) cibs.push(file)
@@ -110,10 +111,11 @@ async function explain(
   const idle: FileFacts[] = []
   const tellers = await readLogSources(logs.map(logFileOf), undefined, nameOf, [], 'separately', idle)
   if (typeof tellers === 'string') return refuse(tellers)
+  const statuses = traces?.account ? withoutOtherSites(outputs, traces.account) : outputs
   const troubles = troublesIn(statuses)
   const placements = await placementsOf([...stoppedIn(troubles), ...unplaceableIn(tellers)], cibs, nameOf)
   const incident = await withReplays(
-    diagnose(tellers, { statuses, configurations, placements }, idle),
+    diagnose(tellers, { statuses, configurations, placements }, idle, traces?.account),
     tellers,
     sources,
   )
@@ -129,7 +131,7 @@ async function explain(
   const text = configuration
     ? report + configurationHint(configuration.file)
     : report.trimEnd() || 'No answer: no event or fault was recognised in these files.'
-  const whole = traces ? `${report.trimEnd() || 'No event or fault was recognised in a log.'}\n\n${traces.text}` : text
+  const whole = traces ? `${report.trimEnd() || 'No event or fault was recognised.'}\n\n${traces.text}` : text
   const json = { version: 1, incident, now, traces: traces?.verdicts }
   process.stdout.write(`${options.json ? JSON.stringify(json, null, 2) : whole}\n`)
   return report === '' && !traces ? 2 : 0

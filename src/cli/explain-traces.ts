@@ -1,31 +1,38 @@
 import type { Gap } from '../../conformance/checker/traces/judgement.ts'
+import type { Account } from '../history/incidents.ts'
 import { utcText } from '../trace/rechecks.ts'
 import type { Stored } from './conform/recordings.ts'
-import { type Verdict, verdictsOf } from './conform/stored.ts'
+import type { Verdict } from './conform/stored.ts'
+import { replayHistory } from './replay-history.ts'
 
 export interface TraceAnswer {
   readonly verdicts: readonly Verdict[]
   readonly text: string
+  readonly account?: Account
 }
 
 const mostGaps = 5
 
-/** The verdicts of the stored traces, in the layout of an incident's answer. */
+/** The history of the stored traces, and their verdicts in the layout of an incident's answer. */
 export async function explainTraces(stored: Stored): Promise<TraceAnswer> {
-  const verdicts = await verdictsOf(stored)
-  if (typeof verdicts === 'string') return { verdicts: [], text: `Trace: It was not checked. ${verdicts.trim()}` }
+  const replayed = await replayHistory(stored, {})
+  if (typeof replayed === 'string') return { verdicts: [], text: `Trace: It was not checked. ${replayed.trim()}` }
+  const { verdicts, account } = replayed
   const partial = stored.unread.length > 0 ? ['Some files were not read, and no verdict covers them.'] : []
   const lines = [
-    ...verdicts.flatMap(linesOf),
+    ...verdicts.flatMap(one => linesOf(one, account)),
     ...partial,
     '`muster conform` gives the details, and names what was not checked.',
   ]
-  return { verdicts, text: `Trace: ${lines.join('\n       ')}` }
+  return { verdicts, account, text: `Trace: ${lines.join('\n       ')}` }
 }
 
-function linesOf(verdict: Verdict): string[] {
+function linesOf(verdict: Verdict, { history }: Account): string[] {
   const { recording, events, nodes, period, addresses, gaps = [] } = verdict
-  const nameOf = (node: number): string => addresses?.[node] ?? `node ${node}`
+  const nameOf = (node: number): string =>
+    addresses?.[node] ??
+    history.machines.find(one => one.recording === recording && one.id === node)?.name ??
+    `node ${node}`
   const subject = `The recording "${recording}" is`
   if (verdict.judgement === 'undetermined') return [`${subject} undetermined: ${verdict.reasons.join('; ')}.`]
   if (verdict.judgement === 'rejected') {

@@ -1,54 +1,180 @@
-import type { Judgement } from '../../conformance/checker/traces/judgement.ts'
-import { chainsOf } from '../../conformance/checker/traces/segments.ts'
+import { listed } from '../core/lists.ts'
+import { diagnose } from '../diagnose/diagnosis.ts'
+import { lanesOf } from '../diagnose/report/lanes.ts'
+import { draw, viewerParts } from '../explore-runner/reports.ts'
+import type { History } from '../history/history.ts'
+import { silentSince } from '../history/incidents.ts'
+import { within } from '../history/periods.ts'
+import { count } from '../report/check-text.ts'
 import { Excerpt, type ExcerptOptions } from '../report/excerpt.ts'
+import { lanesHtml } from '../report/lanes.ts'
 import type { Story } from '../report/story.ts'
 import { type Mark, storyOfExcerpt } from '../report/story-of-excerpt.ts'
+import { type Rejected, tracksOf } from '../report/tracks/of-history.ts'
+import { loadSourceNames, type SourceNames } from '../spec-loader/source-names.ts'
 import { utcText } from '../trace/rechecks.ts'
-import { checkTraceFiles } from './conform/traces.ts'
+import type { Recording } from './conform/recordings.ts'
+import type { Verdict } from './conform/stored.ts'
+import { type HistoryOptions, type Replayed, replayHistory, ringsApart, withoutEvidence } from './replay-history.ts'
 
-export interface ReplayOptions extends ExcerptOptions {
-  readonly spec?: string
+export interface Drawing {
+  readonly format: 'html' | 'shiviz' | 'mermaid'
+  readonly file?: string
 }
 
-/** Replays traces for a drawing, since a store has only the inputs of its steps. Returns a text if there is nothing to draw. */
-export async function replayedStory(
+export interface ReplayOptions extends ExcerptOptions, HistoryOptions {
+  readonly recording?: string
+  /** Replaces the paths of unpacked files in a text by their names in the archive. */
+  readonly named?: (text: string) => string
+  readonly unread?: readonly string[]
+  /** The steps of full traces. They stand in for a replay that is rejected or too long. */
+  readonly recorded?: Story
+}
+
+const warn = (text: string): void => void process.stderr.write(`muster: ${text}\n`)
+
+/** Replays traces for drawings, since a store has only the inputs of its steps. Returns their texts, or why there is nothing to draw. */
+export async function drawReplay(
   title: string,
-  files: readonly string[],
+  given: readonly Recording[],
+  drawn: readonly Drawing[],
   options: ReplayOptions,
-): Promise<Story | string> {
-  const { since, until, spec } = options
-  let excerpt = new Excerpt(options)
-  const visitor = (): Excerpt['add'] => {
-    excerpt = new Excerpt(options)
-    return (event, header) => excerpt.add(event, header)
-  }
-  // The steps before the window give the state at its beginning. If one of them is rejected, that state stays unknown.
-  let judgement = await checkTraceFiles(chainsOf(files, options).flat(), { until, spec, visitor })
-  if (excerpt.total === 0 && since !== undefined)
-    judgement = await checkTraceFiles(files, { since, until, spec, visitor })
-  if (typeof judgement === 'string') return judgement.replace(/^muster: /, '').trim()
-  if (excerpt.total === 0) return endOf(judgement)[0] ?? 'the traces have no event of that time'
-  const { cutAt } = excerpt
-  const notes =
-    cutAt === undefined ? endOf(judgement) : [`the drawing is full: continue with --since ${utcText(cutAt)}`]
-  for (const note of notes) process.stderr.write(`muster: ${note}\n`)
-  const omitted = excerpt.total - excerpt.steps().length
-  const marks = marksOf(judgement).filter(({ time }) => time >= (since ?? 0) && time <= (cutAt ?? Infinity))
-  const text = [...(omitted > 0 ? [`${omitted} repeated steps are left out`] : []), ...notes].join('; ')
-  return { ...storyOfExcerpt(title, excerpt, marks), text }
+): Promise<string[] | string> {
+  const all = ringsApart(given)
+  const names = all.map(one => one.name)
+  const first = all.find(one => one.name === (options.recording ?? names[0]))
+  if (!first) return `there is no recording ${options.recording}; found ${names.join(', ')}`
+  const isWhole = options.recording === undefined && drawn.some(one => one.format === 'html')
+  if (names.length > 1 && options.recording === undefined && drawn.some(one => one.format !== 'html'))
+    warn(`${first.name} is drawn; --recording selects ${names.slice(1).join(', ')}`)
+  const recordings = isWhole ? withoutEvidence(all) : [first]
+  const replayed = await replayHistory({ recordings, named: options.named }, options, () => new Excerpt(options))
+  if (typeof replayed === 'string') return replayed.replace(/^muster: /, '').trim()
+  const notes = replayed.verdicts.flatMap(one => notesOf(one, replayed.followers.get(one.recording)))
+  if (replayed.followers.size === 0) return notes[0] ?? 'the traces have no event of that time'
+  if (!options.recorded) for (const note of notes) warn(note)
+  const texts: string[] = []
+  for (const { format } of drawn)
+    texts.push(
+      format === 'html' ? await pageOf(title, replayed, options) : draw(format, storyOf(title, first.name, replayed)),
+    )
+  return texts
 }
 
-function endOf(judgement: Judgement): string[] {
-  if (judgement.judgement === 'accepted') return []
-  if (judgement.judgement === 'undetermined') return [`the replay is undetermined: ${judgement.reasons.join('; ')}`]
-  return [`the replay ends with a rejection at ${utcText(judgement.rejection.time)}, which muster conform explains`]
+/** The page of a replay: its verdict, its timeline, the diagnosis, and the sequence diagram of each recording. */
+export async function pageOf(
+  title: string,
+  replayed: Replayed<Excerpt>,
+  { recorded, unread = [] }: ReplayOptions = {},
+): Promise<string> {
+  const { account, verdicts, followers } = replayed
+  const { history } = account
+  const names = await loadSourceNames()
+  const diagrams = [...followers].map(([recording, [excerpt]]) => {
+    const isReplayed = verdicts.every(one => one.judgement === 'accepted') && excerpt?.cutAt === undefined
+    const story = recorded && !isReplayed ? recorded : storyOf(`Recording ${recording}`, recording, replayed, names)
+    const [from = 0, until = 0] = [story.steps[0]?.time, story.steps.at(-1)?.time]
+    return { recording, from, until, page: draw('html', story) }
+  })
+  const worst =
+    verdicts.find(one => one.judgement === 'rejected') ?? verdicts.find(one => one.judgement === 'undetermined')
+  const verdict = { judgement: worst?.judgement ?? 'accepted', text: verdictText(history, verdicts, worst) }
+  const chart = { verdict, diagrams, tracks: tracksOf(account, rejectedOf(history, worst)) }
+  const lanes = lanesOf(title, diagnose([], {}, [], account), unread)
+  return lanesHtml({ ...lanes, chart }, viewerParts('lanes'))
 }
 
-function marksOf(judgement: Judgement): Mark[] {
-  const gaps = (judgement.gaps ?? []).flatMap(({ node, from, why }) =>
-    from === undefined ? [] : [{ node, time: from, text: `gap: ${why}` }],
+function verdictText(history: History, verdicts: readonly Verdict[], worst: Verdict | undefined): string {
+  if (worst?.judgement === 'undetermined')
+    return `The recording ${worst.recording} has no verdict: ${worst.reasons.join('; ')}.`
+  if (worst?.judgement === 'rejected')
+    return `The recording ${worst.recording} departs from the specs at ${utcText(worst.rejection.time)}, and muster conform gives the details.`
+  const traced = [
+    ...new Set(
+      history.machines.flatMap(({ key }) => (history.all('traced', key).length > 0 ? history.nameOf(key) : [])),
+    ),
+  ]
+  const events = verdicts.reduce(
+    (sum, one) => sum + (history.machines.some(it => it.recording === one.recording) ? one.events : 0),
+    0,
   )
-  if (judgement.judgement !== 'rejected') return gaps
-  const { node, time } = judgement.rejection
-  return [...gaps, { node, time, text: 'the trace is rejected here' }]
+  const properties = new Set(verdicts.flatMap(one => one.properties)).size
+  const gaps = history.all('gap').length
+  const missing = gaps > 0 ? `; the traces have ${gaps} gap${gaps > 1 ? 's' : ''}` : ''
+  return `All ${count(events)} recorded steps of ${listed(traced, 7)} follow the specs, and ${properties} ${properties === 1 ? 'property' : 'properties'} held${missing}.`
+}
+
+function rejectedOf(history: History, verdict: Verdict | undefined): Rejected | undefined {
+  if (verdict?.judgement !== 'rejected') return undefined
+  const { node, time, why } = verdict.rejection
+  const by = history.machines.find(one => one.recording === verdict.recording && one.id === node)?.key
+  return { at: time, by, text: `a step${by ? ` of ${history.nameOf(by)}` : ''} was rejected: ${why.slice(0, 400)}` }
+}
+
+/** With `names`, nodes and signals are named as the operator and the specs know them. */
+function storyOf(title: string, recording: string, replayed: Replayed<Excerpt>, names?: SourceNames): Story {
+  const { history } = replayed.account
+  const excerpts = replayed.followers.get(recording) ?? []
+  const machines = new Map(history.machines.filter(one => one.recording === recording).map(one => [one.id, one]))
+  const steps = excerpts.flatMap(one => one.steps())
+  const marks = [...machines.values()].flatMap(({ key }) => marksOf(history, key))
+  const isLost = (to: number, at: number): boolean => {
+    const key = machines.get(to)?.key ?? ''
+    if (history.isTraced(key, at)) return history.isTraced(key, at + 1000)
+    const last = marks.findLast(one => one.node === to && one.time <= at)
+    return silentSince(history, key, at) !== undefined && (last?.isDown ?? true)
+  }
+  const nameOf = names && ((id: number): string => machines.get(id)?.name ?? `node ${id}`)
+  const omitted = excerpts.reduce((sum, one) => sum + one.total, 0) - steps.length
+  const verdict = replayed.verdicts.find(one => one.recording === recording)
+  const kinds = excerpts.some(one => one.isTail) ? 'repeated or early' : 'repeated'
+  const notes = [
+    ...(omitted > 0 ? [`${count(omitted)} ${kinds} steps are left out`] : []),
+    ...(verdict ? notesOf(verdict, excerpts) : []),
+  ]
+  const cutAt = excerpts.at(-1)?.cutAt ?? Number.POSITIVE_INFINITY
+  return {
+    ...storyOfExcerpt(steps, { title, marks: marks.filter(one => one.time <= cutAt), isLost, nameOf, names }),
+    text: notes.join('; '),
+  }
+}
+
+/** A node is down after the end of its trace if its ring loses it, or if it starts again. */
+function marksOf(history: History, key: string): Mark[] {
+  const node = history.machine(key).id
+  const rejections = [...history.all('halt', key), ...history.all('rejection', key)]
+  const ends = history.all('traced', key).flatMap(({ until, isStopped }, i, all): Mark[] => {
+    const next = all[i + 1]
+    if (isStopped || (next && !next.isStart && next.at - until < 1000)) return []
+    const isDown =
+      next?.isStart === true || within(history.all('lost', key), until, next?.at ?? history.until).length > 0
+    return [
+      {
+        node,
+        time: until,
+        isDown,
+        text: isDown ? 'its trace ends without a stop, and it falls silent' : 'gap: its trace ends',
+      },
+    ]
+  })
+  const rejected = rejections.map(({ kind, at, why }) => ({
+    node,
+    time: at,
+    isDown: kind === 'halt',
+    text: `the trace is rejected here: ${why.slice(0, 400)}`,
+  }))
+  return [...ends.filter(end => !rejections.some(one => Math.abs(one.at - end.time) < 2000)), ...rejected].sort(
+    (a, b) => a.time - b.time,
+  )
+}
+
+function notesOf(verdict: Verdict, excerpts: readonly Excerpt[] = []): string[] {
+  const cutAt = excerpts.find(one => one.cutAt !== undefined)?.cutAt
+  return [
+    ...(cutAt === undefined ? [] : [`the sequence diagram is full: continue with --since ${utcText(cutAt)}`]),
+    ...(verdict.judgement === 'undetermined' ? [`the replay is undetermined: ${verdict.reasons.join('; ')}`] : []),
+    ...(verdict.judgement === 'rejected'
+      ? [`the replay has a rejection at ${utcText(verdict.rejection.time)}, which muster conform explains`]
+      : []),
+  ]
 }

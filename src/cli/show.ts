@@ -10,28 +10,22 @@ import { withFiles } from '../formats/input/files.ts'
 import { inputName } from '../formats/input/series.ts'
 import { printDiagnostics } from '../lang/print-diagnostic.ts'
 import { lanesHtml } from '../report/lanes.ts'
+import type { Story } from '../report/story.ts'
 import { storyOfTrace } from '../report/story-of-trace.ts'
+import { daemonStacks } from '../spec-loader/daemons.ts'
 import { compactVersion, type Event, type Header } from '../trace/format.ts'
-import { type Stored, withRecordings } from './conform/recordings.ts'
+import { type Recording, type Stored, withRecordings } from './conform/recordings.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
 import { conformSupport } from './conform/support.ts'
 import { logFileOf, readLogSources } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
 import { hasWindow, isReversed, onlyTraces } from './shared/window.ts'
-import type { ReplayOptions } from './show-replay.ts'
+import type { Drawing, ReplayOptions } from './show-replay.ts'
 
 interface ShowOptions extends ReplayOptions {
   readonly logs?: boolean
-  readonly recording?: string
   readonly report: readonly string[]
-}
-
-type Format = 'html' | 'shiviz' | 'mermaid'
-
-interface Drawing {
-  readonly format: Format
-  readonly file?: string
 }
 
 /** Draws traces, or the events in the logs of a cluster, with all files merged into one order. */
@@ -43,7 +37,7 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
       process.stderr.write(`muster: show supports html, shiviz and mermaid, not ${options.report[i]}\n`)
       return misuse
     }
-  const drawn = wanted.flatMap(one => (one ? [{ ...one, format: one.format as Format }] : []))
+  const drawn = wanted.flatMap(one => (one ? [{ ...one, format: one.format as Drawing['format'] }] : []))
   if (isReversed(options)) return refuse('--since is after --until')
   const code = await withFiles(files, (given, nameOf) =>
     options.logs
@@ -67,30 +61,31 @@ interface Source {
 }
 
 async function showStored(
-  { recordings, others, omissions, unread }: Stored,
+  stored: Stored,
   drawn: readonly Drawing[],
   title: string,
   options: ShowOptions,
 ): Promise<number> {
+  const { recordings, others, omissions, unread } = stored
   if (others.length > 0) return refuse(`${others[0]} has no trace store: draw it separately`)
-  const names = recordings.map(one => one.name)
-  const chosen = recordings.find(one => one.name === (options.recording ?? names[0]))
-  if (!chosen) return refuse(`there is no recording ${options.recording}; found ${names.join(', ')}`)
   for (const line of [...omissions, ...unread]) process.stderr.write(`muster: ${line}\n`)
-  if (names.length > 1 && options.recording === undefined)
-    process.stderr.write(`muster: ${chosen.name} is drawn; --recording selects ${names.slice(1).join(', ')}\n`)
-  return await showReplay(chosen.files, drawn, title.length > 100 ? `${chosen.files.length} segments` : title, options)
+  const heading = title.length > 100 ? `${recordings.flatMap(one => one.files).length} segments` : title
+  return await showReplay(recordings, drawn, heading, {
+    ...options,
+    named: stored.named,
+    unread: [...omissions, ...unread],
+  })
 }
 
 async function showReplay(
-  files: readonly string[],
+  recordings: readonly Recording[],
   drawn: readonly Drawing[],
   title: string,
   options: ReplayOptions,
 ): Promise<number> {
-  const story = await (await import('./show-replay.ts')).replayedStory(title, files, options)
-  if (typeof story === 'string') return refuse(story)
-  for (const { format, file } of drawn) writeOutput(file, draw(format, story))
+  const texts = await (await import('./show-replay.ts')).drawReplay(title, recordings, drawn, options)
+  if (typeof texts === 'string') return refuse(texts)
+  for (const [i, text] of texts.entries()) writeOutput(drawn[i]?.file, text)
   return 0
 }
 
@@ -117,10 +112,21 @@ async function showFiles(
       ? refuse(onlyTraces)
       : await showLogs(recordings, drawn, { title, nameOf, gaps: [], sources })
   if (options.logs) return refuse('--logs does not apply to traces')
-  const isCompact = recordings.some(one => firstHeaderOf([one])?.version === compactVersion)
-  return hasWindow(options) || isCompact
-    ? await showReplay(recordings, drawn, title, { ...options, allSteps: true })
-    : showTraces(recordings, drawn, title, nameOf)
+  const headers = recordings.map(one => firstHeaderOf([one]))
+  const run = [{ name: 'node', files: recordings }]
+  if (hasWindow(options) || headers.some(one => one?.version === compactVersion))
+    return await showReplay(run, drawn, title, { ...options, allSteps: true })
+  const recorded = recordedStory(recordings, title, nameOf)
+  if (typeof recorded === 'number') return recorded
+  // Only Muster's daemons have a history. A full trace can be drawn even if it cannot be replayed.
+  const hasHistory =
+    headers.every(one => daemonStacks.includes(one?.stack ?? '')) && drawn.some(one => one.format === 'html')
+  const replay = hasHistory && (await import('./show-replay.ts'))
+  const pages =
+    replay && (await replay.drawReplay(title, run, [{ format: 'html' }], { ...options, allSteps: true, recorded }))
+  for (const { format, file } of drawn)
+    writeOutput(file, (format === 'html' && Array.isArray(pages) && pages[0]) || draw(format, recorded))
+  return 0
 }
 
 async function showLogs(
@@ -139,12 +145,8 @@ async function showLogs(
   return 0
 }
 
-function showTraces(
-  files: readonly string[],
-  drawn: readonly Drawing[],
-  title: string,
-  nameOf: Source['nameOf'],
-): number {
+/** The steps of full traces as they were recorded, or an exit code. */
+function recordedStory(files: readonly string[], title: string, nameOf: Source['nameOf']): Story | number {
   const headers: Header[] = []
   const events: Event[] = []
   for (const next of merge(chainsOf(files))) {
@@ -157,7 +159,5 @@ function showTraces(
       return misuse
     }
   }
-  const story = storyOfTrace(title, headers, events)
-  for (const { format, file } of drawn) writeOutput(file, draw(format, story))
-  return 0
+  return storyOfTrace(title, headers, events)
 }

@@ -1,8 +1,10 @@
+import type { Account } from '../history/incidents.ts'
 import { duration } from './duration.ts'
 import { type Fact, isMarker } from './facts/fact.ts'
 import { type Present, presentFacts } from './facts/present.ts'
 import type { FileFacts } from './facts/store.ts'
 import { timelineOf } from './facts/timeline.ts'
+import { withTraces } from './facts/traced.ts'
 import { withWriters } from './facts/writers.ts'
 import { distinctBy } from './grouped.ts'
 import { type Answer, answerOf } from './incidents/answer.ts'
@@ -10,6 +12,7 @@ import { eventsIn, type LoggedEvent } from './incidents/events.ts'
 import { incidentsIn } from './incidents/incidents.ts'
 import { sentence } from './incidents/sentences.ts'
 import { lastingObstacle, lastingOutages, lastState } from './incidents/summary.ts'
+import { withIncidents } from './incidents/traced.ts'
 import { type Checked, check } from './state/claims.ts'
 import { outagesIn } from './state/outages.ts'
 import { State } from './state/state.ts'
@@ -46,6 +49,7 @@ export function diagnose(
   tellers: readonly Teller[],
   present: Present = {},
   idle: readonly FileFacts[] = [],
+  account?: Account,
 ): Diagnosis {
   const files = [...new Set(tellers.flatMap(({ logs }) => logs.map(log => log.facts)))]
   const rings = ringTellers(tellers)
@@ -53,11 +57,13 @@ export function diagnose(
     logs.map(({ text, host, from, until }) => ({ file: text.file, host, id: known ? node : undefined, from, until })),
   )
   const logged = files.flatMap(({ facts }) => withWriters(facts, writers))
-  const { facts, ids, offsets } = timelineOf([...logged, ...endsOfLostNodes(idle, logged)], presentFacts(present))
+  const traced = withTraces([...logged, ...endsOfLostNodes(idle, logged)], account)
+  const { facts, ids, offsets } = timelineOf(traced.facts, presentFacts(present))
   const state = new State(facts)
   const outages = outagesIn(state)
   const { incidents, unexplained } = incidentsIn(state, outages)
-  const answers = incidents.map(one => answerOf(one, state))
+  const narrated = incidents.map(one => answerOf(one, state))
+  const answers = account ? withIncidents(narrated, account, state, traced.toldOf) : narrated
   const hostOf = ({ node, known, logs }: Teller) => logs[0]?.host ?? (known ? ids.get(node) : undefined)
   const gravest = incidents[0]?.path[0].period
   const advice = answers.flatMap(({ todo }) => todo)
@@ -77,10 +83,13 @@ export function diagnose(
     timeline: facts.filter(one => !isMarker(one)).map(({ tail, ...fact }, order) => ({ ...fact, order })),
     causes: distinctBy(causes, ({ text }) => text),
     advice: distinctBy(advice, ({ text }) => text),
-    notes: [...offsets].map(
-      ([host, ms]) =>
-        `The clock of ${host} is ${duration(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}, as its rings show. Its lines were sorted accordingly.`,
-    ),
+    notes: [
+      ...traced.notes,
+      ...[...offsets].map(
+        ([host, ms]) =>
+          `The clock of ${host} is ${duration(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}, as its rings show. Its lines were sorted accordingly.`,
+      ),
+    ],
     dropped: files.reduce((sum, file) => sum + file.dropped, unexplained),
   }
 }

@@ -65,9 +65,18 @@ export function draw(format: Exclude<Drawing, 'itf'>, story: Story): string {
   return html(story, viewerParts('viewer'))
 }
 
+/** The build writes this file. */
+export function pageScriptFile(): string {
+  return path.join(packageRoot(), 'dist', 'src', 'report', 'timeline.cjs')
+}
+
 export function viewerParts(page: 'viewer' | 'lanes'): ViewerParts {
-  const part = (name: string) => readFileSync(path.join(packageRoot(), 'src', 'report', 'viewer', name), 'utf8')
-  return { script: part(`${page}.js`), style: part('theme.css') + part(`${page}.css`) }
+  const parts = (...names: readonly string[]): string =>
+    names.map(name => readFileSync(path.join(packageRoot(), 'src', 'report', 'viewer', name), 'utf8')).join('')
+  if (page === 'viewer')
+    return { script: parts('viewer.js', 'viewer-controls.js'), style: parts('theme.css', 'viewer.css') }
+  const script = `${parts('lanes.js')};\nif (by('chart')) {\n${readFileSync(pageScriptFile(), 'utf8')}}\n`
+  return { script, style: parts('theme.css', 'lanes.css', 'tracks.css', 'bars.css') }
 }
 
 export function writeOutput(file: string | undefined, text: string): string {

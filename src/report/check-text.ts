@@ -1,3 +1,4 @@
+import { listed } from '../core/lists.ts'
 import type { Growth } from '../explore/results/growth.ts'
 import type { Finding, Report, Undecided } from '../explore/results/report.ts'
 import { firstStep } from '../explore/results/rootless.ts'
@@ -103,14 +104,7 @@ export function wrapped(text: string, indent: number): string[] {
   return [...lines, line]
 }
 
-/** `a, b and c`. A list of more than `most` items ends in `and N more`. */
-export function listed(items: readonly (number | string)[], most = Number.POSITIVE_INFINITY): string {
-  const [shown, last] =
-    items.length > most
-      ? [items.slice(0, most - 1), `${items.length - most + 1} more`]
-      : [items.slice(0, -1), items.at(-1)]
-  return shown.length === 0 ? `${last ?? ''}` : `${shown.join(', ')} and ${last}`
-}
+export { listed }
 
 export function count(n: number): string {
   return String(n).replace(/\B(?=(\d{3})+$)/g, ',') // toLocaleString loads tables for 15 ms

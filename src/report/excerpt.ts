@@ -1,137 +1,162 @@
-import { changedTo } from '../trace/events.ts'
-import type { Event, Header } from '../trace/format.ts'
-import type { Window } from '../trace/segments.ts'
-import type { Json } from '../trace/values.ts'
+import type { Named, NodeId } from '../core/machine.ts'
+import type { NodeState } from '../core/stack.ts'
+import { same } from '../core/value.ts'
+import type { Step } from '../history/step.ts'
 
-export interface ExcerptOptions extends Window {
+export interface ExcerptOptions {
+  readonly since?: number | undefined
   readonly allSteps?: boolean
 }
 
 export interface Excerpted {
-  /** Its position among all events. */
+  /** Its position among all steps. */
   readonly order: number
-  readonly event: Event
-  /** The phase of the node's lowest machine that has phases. */
-  readonly phase: string
-  /** The whole values of the fields that have changed since the node's last step that has these. */
-  fields?: Readonly<Record<string, Json>>
-  /** The `order` of the step that sent its message. */
-  sender?: number | undefined
+  readonly step: Step
+  /** The step that sent its message. */
+  sender?: Excerpted | undefined
+  /** The messages that it sent, and that no trace shows as received. */
+  missed?: { readonly to: NodeId; readonly message: Named }[]
+}
+
+/** The messages in flight from one node to another. */
+interface Link {
+  readonly to: NodeId
+  readonly sent: { readonly by: Excerpted; readonly message: Named }[]
+  /** When messages of each kind were noted as missed, since the last one that arrived. */
+  readonly missed: Map<string, number[]>
 }
 
 interface Lane {
-  readonly header: Header
-  readonly values: Map<string, Json>
-  readonly unshown: Set<string>
+  stretch: object
   /** The kinds of step that were kept since the last turning point. */
   readonly seen: Set<string>
-  readonly latestSenders: Excerpted[]
+  readonly links: Map<NodeId, Link>
 }
 
-/** The fields of signals, messages and timers that tell steps of one kind apart. */
-interface Payload {
-  readonly kind: string
-  readonly job?: { readonly interval?: number }
+/** The fields of signals and timers that tell steps of one kind apart. */
+interface Payload extends Named {
+  readonly job?: { readonly canonical: string; readonly interval: number; readonly expected: number }
   readonly ending?: { readonly status: number; readonly code: number }
 }
 
-const maxSteps = 10_000
-const maxSenders = 64
+export const maxSteps = 10_000
+const maxInFlight = 256
+/** A message that has not arrived after this time is missed. A few of each kind, this far apart, stand for all. */
+const overdueMs = 2000
+const mostMissed = 3
+const promptMs = 20
 
 /**
  * Selects the steps of a long run that are worth drawing, in bounded memory. After each turning point, it keeps a node's first step of
- * each kind, and the step that sent its message. The rotation of the token and recurring monitors then appear once.
+ * each kind, and the step that sent its message. The rotation of the token and recurring monitors then appear once. Of too many steps it
+ * keeps the latest, unless the beginning or all steps were asked for.
  */
 export class Excerpt {
-  /** The number of events in the window, up to `cutAt`. */
+  /** The number of steps, up to `cutAt`. */
   total = 0
   /** The time of the first step beyond the limit. */
   cutAt: number | undefined
+  /** Whether the earliest steps were dropped. */
+  isTail = false
   readonly #options: ExcerptOptions
-  readonly #lanes = new Map<number, Lane>()
-  readonly #kept = new Set<Excerpted>()
+  readonly #lanes = new Map<NodeId, Lane>()
+  #kept = new Set<Excerpted>()
 
   constructor(options: ExcerptOptions) {
     this.#options = options
   }
 
-  add(event: Event, header: Header): void {
-    if (this.#kept.size >= maxSteps) this.cutAt ??= event.time
+  add(step: Step): void {
+    if (this.#kept.size >= maxSteps) this.#overflow(step.time)
     if (this.cutAt !== undefined) return
-    const { values, unshown, seen, latestSenders } = this.#laneOf(event, header)
-    for (const [field, change] of Object.entries(event.changed ?? {})) {
-      const value = changedTo(values.get(field), change)
-      // A difference to an unknown value tells nothing.
-      if (value !== change && !values.has(field) && header.resumes) continue
-      values.set(field, value)
-      unshown.add(field)
+    const { self } = step.node
+    const lane = this.#lanes.get(self) ?? { stretch: step.stretch, seen: new Set(), links: new Map() }
+    this.#lanes.set(self, lane)
+    if (this.#options.allSteps || lane.stretch !== step.stretch || isTurningPoint(step)) lane.seen.clear()
+    lane.stretch = step.stretch
+    const own: Excerpted = { order: this.total++, step }
+    const [sender, kind] = [this.#arrived(step), kindOf(step)]
+    if (!lane.seen.has(kind)) {
+      lane.seen.add(kind)
+      own.sender = sender
+      this.#kept.add(sender ?? own).add(own)
     }
-    if (event.time < (this.#options.since ?? -Infinity)) return
-    const lowest = header.machines.find(one => values.has(`${one.name}.phase`))
-    const step: Excerpted = { order: this.total++, event, phase: String(values.get(`${lowest?.name}.phase`) ?? '') }
-    if (this.#options.allSteps || isTurningPoint(event)) seen.clear()
-    const kind = kindOf(event)
-    if (!seen.has(kind)) {
-      seen.add(kind)
-      step.fields = Object.fromEntries([...unshown].map(field => [field, values.get(field) as Json]))
-      unshown.clear()
-      const sender = this.#senderOf(event)
-      step.sender = sender?.order
-      this.#kept.add(step).add(sender ?? step)
-    }
-    if (event.effects.some(one => one.kind === 'send') && latestSenders.push(step) > maxSenders) latestSenders.shift()
+    for (const { effect } of step.result?.effects ?? [])
+      if (effect.kind === 'send') for (const to of effect.to) this.#sent(lane, to, own, effect.message)
   }
 
   steps(): Excerpted[] {
+    for (const { links } of this.#lanes.values())
+      for (const link of links.values()) this.#expire(link, Number.POSITIVE_INFINITY)
     return [...this.#kept].sort((a, b) => a.order - b.order)
   }
 
-  headers(): Header[] {
-    return [...this.#lanes.values()].map(one => one.header)
+  #overflow(time: number): void {
+    if (this.#options.allSteps || this.#options.since !== undefined) {
+      this.cutAt ??= time
+      return
+    }
+    const all = [...this.#kept].sort((a, b) => a.order - b.order)
+    for (const one of all.slice(0, maxSteps / 10)) one.sender = undefined
+    this.#kept = new Set(all.slice(maxSteps / 10))
+    this.isTail = true
   }
 
-  #laneOf({ node, index }: Event, header: Header): Lane {
-    const known = this.#lanes.get(node)
-    if (known?.header === header) return known
-    const values = new Map<string, Json>()
-    for (const [machine, fields] of Object.entries(header.resumes?.index === index ? header.resumes.state : {}))
-      for (const [field, value] of Object.entries(fields)) values.set(`${machine}.${field}`, value)
-    const lane: Lane = { header, values, unshown: new Set(values.keys()), seen: new Set(), latestSenders: [] }
-    this.#lanes.set(node, lane)
-    return lane
+  #sent({ links }: Lane, to: NodeId, by: Excerpted, message: Named): void {
+    const link: Link = links.get(to) ?? { to, sent: [], missed: new Map() }
+    links.set(to, link)
+    this.#expire(link, by.step.time - overdueMs)
+    if (link.sent.push({ by, message }) > maxInFlight) link.sent.shift()
   }
 
-  #senderOf({ node, input }: Event): Excerpted | undefined {
-    if (input.kind !== 'message') return undefined
-    const message = JSON.stringify(input.message)
-    return this.#lanes
-      .get(input.from)
-      ?.latestSenders.findLast(({ event }) =>
-        event.effects.some(
-          one => one.kind === 'send' && one.to.includes(node) && JSON.stringify(one.message) === message,
-        ),
-      )
+  #expire({ to, sent, missed }: Link, before: number): void {
+    for (let first = sent[0]; first && first.by.step.time < before; first = sent[0]) {
+      sent.shift()
+      const { by, message } = first
+      const times = missed.get(message.kind) ?? []
+      if (!this.#lanes.has(to) || times.length >= mostMissed || by.step.time < (times.at(-1) ?? -Infinity) + overdueMs)
+        continue
+      missed.set(message.kind, [...times, by.step.time])
+      by.missed = [...(by.missed ?? []), { to, message }]
+      this.#kept.add(by)
+    }
+  }
+
+  #arrived({ node, input, time }: Step): Excerpted | undefined {
+    if (input?.kind !== 'message') return undefined
+    const link = this.#lanes.get(input.from)?.links.get(node.self)
+    const isEqual = (one: Link['sent'][number]): boolean => same(one.message, input.message)
+    // An equal message that has been in flight for long was lost, and this one is its retransmission.
+    const prompt = link?.sent.findIndex(one => one.by.step.time > time - promptMs && isEqual(one)) ?? -1
+    const at = prompt < 0 ? (link?.sent.findIndex(isEqual) ?? -1) : prompt
+    if (!link || at < 0) return undefined
+    if (link.missed.size > 0) link.missed.clear()
+    return link.sent.splice(at, 1)[0]?.by
   }
 }
 
 /** A reconfiguration, a change of phase, or an operation on a resource that does not recur. */
-function isTurningPoint({ input, effects, changed = {} }: Event): boolean {
-  return (
-    input.kind === 'configure' ||
-    Object.keys(changed).some(field => field.endsWith('.phase')) ||
-    effects.some(one => one.kind === 'emit' && payloadOf(one)?.job?.interval === 0)
+function isTurningPoint({ before, result }: Step): boolean {
+  if (!before || !result) return true
+  for (const { machine } of result.parts) if (phaseOf(before, machine) !== phaseOf(result.state, machine)) return true
+  return result.effects.some(({ effect }) => effect.kind === 'emit' && (effect.signal as Payload).job?.interval === 0)
+}
+
+export function phaseOf(state: NodeState, machine: number): string | undefined {
+  return (state[machine] as { readonly phase?: string } | undefined)?.phase
+}
+
+function kindOf({ input, result }: Step): string {
+  if (!input || input.kind === 'start') return input?.kind ?? 'stop'
+  let kind = payloadKind(
+    input.kind === 'message' ? input.message : input.kind === 'signal' ? input.signal : input.timer,
   )
+  for (const { effect } of result?.effects ?? []) if (effect.kind === 'emit') kind += ` ${payloadKind(effect.signal)}`
+  return kind
 }
 
-function kindOf({ input, effects }: Event): string {
-  const parts = [input, ...effects.filter(one => one.kind === 'emit')].map(one => {
-    const { kind, job, ending } = payloadOf(one) ?? { kind: one.kind }
-    return job ? JSON.stringify([kind, job, ending?.status, ending?.code]) : kind
-  })
-  return [...new Set(parts)].join()
-}
-
-function payloadOf(part: object): Payload | undefined {
-  const { message, signal, timer } = part as Readonly<Record<string, Payload | undefined>>
-  return message ?? signal ?? timer
+/** The recurring monitors of all resources are one kind, as long as they succeed. */
+function payloadKind({ kind, job, ending }: Payload): string {
+  const isRoutine = !job || (job.interval > 0 && (!ending || (ending.status === 0 && ending.code === job.expected)))
+  return isRoutine ? kind : `${kind} ${job.canonical} ${ending?.status} ${ending?.code}`
 }

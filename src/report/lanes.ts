@@ -1,9 +1,12 @@
 import { xml } from './escape.ts'
 import { page, type ViewerParts } from './html.ts'
+import { type Chart, chartHtml, summaryHtml } from './tracks/html.ts'
 
-/** The view model of an incident: the diagnoses, then a timeline of events with one lane per node. */
+/** The view model of an incident: the diagnoses, a timeline with tracks, and the events with one lane per node. */
 export interface Lanes {
   readonly title: string
+  /** Logs without times have none. */
+  readonly chart?: Chart | undefined
   readonly answers: readonly LaneAnswer[]
   readonly advice: readonly Cited[]
   readonly lanes: readonly string[]
@@ -46,9 +49,9 @@ export interface Card extends Cited {
   readonly steps: readonly { readonly answer: number; readonly step: number; readonly role: string }[]
 }
 
-/** Renders an incident as static HTML, so that the page can be printed and read without its script. */
+/** Renders an incident as static HTML, so that all but the chart can be printed and read without the script. */
 export function lanesHtml(given: Lanes, parts: ViewerParts): string {
-  const { title, answers, advice, notes } = given
+  const { title, chart, answers, advice, notes } = given
   const folder = commonFolder(given.rows.flatMap(({ cards }) => cards.flatMap(({ places }) => places)))
   const cite = ({ places }: Cited) =>
     places.map(one => `<code>${xml(one.startsWith(folder) ? one.slice(folder.length) : one)}</code>`).join(' ')
@@ -57,15 +60,24 @@ export function lanesHtml(given: Lanes, parts: ViewerParts): string {
       ? ''
       : `<h2>${heading}</h2><ul>${all.map(one => `<li>${xml(one.text)} ${cite(one)}</li>`).join('')}</ul>`
   const [first, ...others] = answers.map((one, i) => answerHtml(one, i, answers.length > 1, cite, folder))
-  const body = `<header><h1>${xml(title)}</h1><button id="theme" type="button">light / dark</button></header>
-<section id="answers">
-${first ?? '<h2>No incident</h2><p>No incident was recognised in these logs. Those of the other nodes may have one.</p>'}
+  // The chart of traces comes first, since its sentence is the answer. That of logs follows their answers.
+  const [above, below] = chart?.verdict
+    ? [summaryHtml(chart) + chartHtml(chart), '']
+    : ['', chart ? chartHtml(chart) : '']
+  const diagram = chart?.diagrams?.length ? '<button id="diagram" type="button">sequence diagram</button>' : ''
+  const links = above && `<a href="#answers">diagnosis</a><a href="#timeline">events</a>${diagram}`
+  const none = `No incident was recognised in these ${above ? 'traces' : 'logs'}. Those of the other nodes may have one.`
+  const body = `<header><h1>${xml(title)}</h1><nav>${links}<button id="theme" type="button">light / dark</button></nav></header>
+${above}
+<section id="answers">${above && '<h2>Diagnosis</h2>'}
+${first ?? `<h2>No incident</h2><p>${none}</p>`}
 ${others.length === 0 ? '' : `<details id="others"${others.length < 4 ? ' open' : ''}><summary>${others.length} more</summary>${others.join('\n')}</details>`}
 ${list('What to check', advice)}
 ${notes.length === 0 ? '' : `<h2>Left out</h2><ul id="notes">${notes.map(one => `<li>${xml(one)}</li>`).join('')}</ul>`}
 </section>
+${below}
 <section id="timeline">
-<div id="tools"><h2>Timeline</h2>
+<div id="tools"><h2>Events</h2>
 <label>search <input id="search" type="search" autocomplete="off"></label>
 <label${answers.length === 0 ? ' hidden' : ''}><input id="chains" type="checkbox"> chains only</label>
 <span id="count" role="status"></span>
@@ -135,7 +147,6 @@ function rowsHtml({ rows, lanes, answers }: Lanes, cite: Cite): string {
     .join('\n')
 }
 
-/** The folder that all cited files share. It is printed once, because the paths in a report are long. */
 /** Returns the folder that all paths share, with its last slash. */
 export function commonFolder([first = '', ...others]: readonly string[]): string {
   let folder = first.slice(0, first.lastIndexOf('/') + 1)

@@ -1,72 +1,193 @@
-import type { Event } from '../trace/format.ts'
-import type { Excerpt, Excerpted } from './excerpt.ts'
-import type { NodeSnapshot, Story, StoryStep } from './story.ts'
-import { storyOfTrace } from './story-of-trace.ts'
+import type { Named, NodeId } from '../core/machine.ts'
+import type { NodeState } from '../core/stack.ts'
+import { same } from '../core/value.ts'
+import type { Step } from '../history/step.ts'
+import type { SourceNames } from '../spec-loader/source-names.ts'
+import { type Excerpted, phaseOf } from './excerpt.ts'
+import type { Story, StoryStep } from './story.ts'
+import { type Printing, valueText } from './value-text.ts'
 
-/** A moment at which the drawing of a node breaks off. */
+/** A moment at which the drawing of a node breaks off. Unless the node `isDown`, it may have kept running. */
 export interface Mark {
-  readonly node: number
+  readonly node: NodeId
   readonly time: number
   readonly text: string
+  readonly isDown: boolean
 }
 
-type Row = Excerpted & { readonly mark?: string }
+export interface Setting {
+  readonly title: string
+  readonly marks: readonly Mark[]
+  /** Whether a message that no trace shows as received was lost, rather than unrecorded. */
+  readonly isLost: (to: NodeId, sentAt: number) => boolean
+  /** Without these two, nodes have their ids and everything else its serialised name. */
+  readonly nameOf?: ((node: NodeId) => string) | undefined
+  readonly names?: SourceNames | undefined
+}
+
+/** The fields of a node as its latest picture has them. */
+interface Pictured {
+  readonly stretch: object
+  readonly state: NodeState
+  readonly texts: Map<string, string>
+}
 
 const longestText = 400
 
-/** Converts an excerpt to a `Story` that stays small: a picture has only the fields that changed, and long values are cut. */
-export function storyOfExcerpt(title: string, excerpt: Excerpt, marks: readonly Mark[]): Story {
-  const rows: Row[] = excerpt.steps()
-  const headers = excerpt.headers()
-  for (const { node, time, text } of marks.filter(mark => headers.some(one => one.node === mark.node))) {
-    const event: Event = { node, time, index: 0, input: { kind: 'stop' }, effects: [], digest: '' }
-    rows.splice(rows.findLastIndex(one => one.event.time <= time) + 1, 0, { order: -1, event, phase: '', mark: text })
-  }
-  const places = new Map<number | undefined, number>(rows.map((row, i) => [row.order, i]))
-  const story = storyOfTrace(title, headers, rows.map(eventOf))
-  const latest = [...story.start]
-  const steps = story.steps.map(({ takes, ...step }, i): StoryStep => {
-    const { event, sender, mark } = rows[i] as Row
-    const sent = places.get(sender)
-    const pictures = step.pictures.map(one => {
-      const before = event.input.kind === 'start' ? {} : (latest[one.node] as NodeSnapshot).fields
-      const changed = Object.entries(one.fields).filter(([name, value]) => before[name] !== value)
-      latest[one.node] = one
-      return {
-        ...one,
-        fields: Object.fromEntries(changed.map(([name, value]) => [name, cut(value)])),
-        partial: event.input.kind !== 'start',
-      }
+/** Converts the steps of an excerpt to a `Story` that stays small: a picture has only the fields that changed, and long values are cut. */
+export function storyOfExcerpt(kept: readonly Excerpted[], setting: Setting): Story {
+  const { title, isLost, names, nameOf = id => `node ${id}` } = setting
+  const nodes = [...new Set(kept.map(one => one.step.node.self))].sort((a, b) => a - b)
+  const stacks = new Set(kept.map(one => one.step.node.stack))
+  const hidesCib = [...stacks].some(({ machines }) =>
+    machines.some(one => /^(?:ControllerWords|RemoteExecutor)$/.test(one.name)),
+  )
+  const printing: Printing = { names, hidesCib }
+  const print = (value: unknown): string => valueText(value, printing, longestText)
+  const marks = setting.marks.filter(one => nodes.includes(one.node) && one.time >= (kept[0]?.step.time ?? 0))
+  const pending = marks.sort((a, b) => b.time - a.time)
+  const [steps, rows, pictured] = [
+    [] as StoryStep[],
+    new Map<Excerpted | undefined, number>(),
+    new Map<NodeId, Pictured>(),
+  ]
+  const row = (node: NodeId, time: number, kind: string, text: string, more: Partial<StoryStep>): void => {
+    const line = `${clockOf(time)} ${nameOf(node)}: ${text}`
+    steps.push({
+      kind,
+      at: nodes.indexOf(node),
+      text: line,
+      time,
+      changes: [],
+      sends: [],
+      pictures: [],
+      network: '',
+      ...more,
     })
-    return {
-      ...step,
-      text: `${clockOf(event.time)} node ${event.node}: ${mark ?? cut(summaryOf(step.text))}`,
-      changes: mark ? [] : step.changes.map(one => one.split(' → ').map(cut).join(' → ')),
-      sends: step.sends.map(one => ({ ...one, name: cut(one.name) })),
-      pictures,
-      ...(takes && sent !== undefined && { takes: { ...takes, sent, name: cut(takes.name) } }),
+  }
+  function markBefore(time: number): void {
+    for (let mark = pending.at(-1); mark && mark.time < time; mark = pending.at(-1)) {
+      pending.pop()
+      const picture = {
+        node: nodes.indexOf(mark.node),
+        up: false,
+        unknown: !mark.isDown,
+        phase: '',
+        fields: {},
+        partial: true,
+      }
+      row(mark.node, mark.time, mark.isDown ? 'crash' : 'gap', mark.text, { pictures: [picture] })
+      pictured.delete(mark.node)
     }
+  }
+  for (const one of kept) {
+    const { step, sender, missed = [] } = one
+    const { node, time, input, result } = step
+    markBefore(time)
+    const [at, sent] = [nodes.indexOf(node.self), rows.get(sender)]
+    const sends = (result?.effects ?? []).flatMap(({ effect }) => {
+      if (effect.kind !== 'send') return []
+      const name = print(effect.message)
+      return effect.to.items.flatMap(to => (nodes.includes(to) ? { to: nodes.indexOf(to), name } : []))
+    })
+    const takes = input?.kind === 'message' &&
+      sent !== undefined && { sent, from: nodes.indexOf(input.from), to: at, name: print(input.message) }
+    rows.set(one, steps.length)
+    const text = textOf(step, printing, setting.nameOf ?? String)
+    row(node.self, time, kindOf(step), text, {
+      sends,
+      ...pictureOf(step, at, pictured, printing),
+      ...(takes && { takes }),
+    })
+    for (const { to, message } of missed.filter(({ to }) => nodes.includes(to) && isLost(to, time))) {
+      const lost = { sent: rows.get(one) ?? -1, from: at, to: nodes.indexOf(to), name: print(message) }
+      row(node.self, time, 'lose', `${nameIn(message, printing)} to ${nameOf(to)} is lost`, { takes: lost })
+    }
+  }
+  markBefore(Number.POSITIVE_INFINITY)
+  const start = nodes.map(id => {
+    const up = kept.find(one => one.step.node.self === id)?.step.input?.kind !== 'start'
+    return { up, phase: '', fields: {} }
   })
-  return { ...story, steps }
+  return { title, nodes, steps, start, ...(setting.nameOf && { names: nodes.map(nameOf) }) }
 }
 
-/** One phase colours the lane, and those of the other machines are ordinary fields. */
-function eventOf({ event, fields = {}, phase }: Row): Event {
-  const renamed = Object.entries(fields).map(([name, value]) => [name.replace(/\.phase$/, ' phase'), value])
-  return { ...event, changed: { ...Object.fromEntries(renamed), phase } }
-}
-
-/** Leaves out the fields of a received message and the details of a job, so that the result of a step fits in its row. */
-function summaryOf(text: string): string {
-  return text
-    .replace(/^node \d+: /, '')
-    .replace(/^(receives \w+)\(.*?[)…](?= from \d+(?:, emits |$))/, '$1')
-    .replace(
-      /job: \(name: ([^,]*), number: (?:None|(\d+)), [^()]*?task: ([^,]*), [^()]*\)/g,
-      (_, name, number, task) => `${task} of ${name}${number ? `:${number}` : ''}`,
+function pictureOf(
+  step: Step,
+  at: number,
+  pictured: Map<NodeId, Pictured>,
+  printing: Printing,
+): Pick<StoryStep, 'pictures' | 'changes'> {
+  const { node, stretch, result, isStop } = step
+  if (!result)
+    return { changes: [], pictures: isStop ? [{ node: at, up: false, phase: '', fields: {}, partial: true }] : [] }
+  const last = pictured.get(node.self)?.stretch === stretch ? pictured.get(node.self) : undefined
+  const texts = last?.texts ?? new Map<string, string>()
+  const [fields, changes] = [{} as Record<string, string>, [] as string[]]
+  const sourceOf = (machine: string, name: string): string => printing.names?.member(machine, name) ?? name
+  for (const [i, { name: machine }] of node.stack.machines.entries()) {
+    const [now, then, before] = [result.state, last?.state, step.before].map(
+      one => one?.[i] as Record<string, unknown> | undefined,
     )
+    for (const [name, value] of now === then ? [] : Object.entries(now ?? {})) {
+      if (then && then[name] === value) continue
+      const label = `${machine}.${sourceOf(machine, name)}`
+      const text = name === 'phase' ? sourceOf(machine, String(value)) : valueText(value, printing, longestText, name)
+      if (texts.get(label) === text) continue
+      // Steps that are left out have changed fields too, and those are no changes of this one.
+      if (last && before && !same(before[name], value))
+        changes.push(
+          `${label}: ${then?.[name] === before[name] ? texts.get(label) : valueText(before[name], printing, longestText, name)} → ${text}`,
+        )
+      texts.set(label, text)
+      fields[label] = text
+    }
+  }
+  pictured.set(node.self, { stretch, state: result.state, texts })
+  // The lowest machine that has phases colours the lane.
+  const lowest = node.stack.machines.findIndex((_, i) => phaseOf(result.state, i) !== undefined)
+  const phase = sourceOf(node.stack.machines[lowest]?.name ?? '', phaseOf(result.state, lowest) ?? '')
+  return { changes, pictures: [{ node: at, up: true, phase, fields, partial: last !== undefined }] }
+}
+
+function kindOf({ input, isStop }: Step): string {
+  if (isStop) return 'crash'
+  return { start: 'restart', message: 'deliver', timer: 'timer', signal: 'operator' }[input?.kind ?? 'signal']
+}
+
+/** The text of a row has only names, and the operation of a job, so that it fits. */
+function textOf({ input, result, isStop }: Step, printing: Printing, nameOf: (node: NodeId) => string): string {
+  if (!input) return isStop ? 'stops' : 'is reconfigured'
+  const emitted = (result?.effects ?? []).flatMap(({ effect }) =>
+    effect.kind === 'emit' ? briefly(effect.signal, printing) : [],
+  )
+  const more = emitted.length > 4 ? `, and ${emitted.length - 4} more` : ''
+  const out = `${emitted
+    .slice(0, 4)
+    .map(one => `, emits ${one}`)
+    .join('')}${more}`
+  if (input.kind === 'start') return `starts${out}`
+  if (input.kind === 'message') return `receives ${nameIn(input.message, printing)} from ${nameOf(input.from)}${out}`
+  return briefly(input.kind === 'timer' ? input.timer : input.signal, printing) + out
+}
+
+function briefly(signal: Named, printing: Printing): string {
+  const { job, ending } = signal as { job?: Record<string, unknown> | null; ending?: { code?: number } | null }
+  if (job?.task === undefined) {
+    const whole = valueText(signal, printing, 60)
+    return whole.endsWith('…') ? nameIn(signal, printing) : whole
+  }
+  const subject = valueText(`${job.task} of ${job.name}${job.number === null ? '' : `:${job.number}`}`, printing, 120)
+  return `${nameIn(signal, printing)}(${subject}${ending ? `, code ${ending.code}` : ''})`
+}
+
+function nameIn(value: Named, { names }: Printing): string {
+  return (
+    names?.record(
+      value.kind,
+      Object.keys(value).filter(one => one !== 'kind'),
+    )[0] ?? value.kind
+  )
 }
 
 const clockOf = (time: number): string => new Date(time % 86_400_000).toISOString().slice(11)
-
-const cut = (text: string): string => (text.length > longestText ? `${text.slice(0, longestText)}…` : text)

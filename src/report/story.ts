@@ -9,6 +9,8 @@ export interface Story {
   /** The text of that property, or a note about a trace. */
   readonly text?: string
   readonly nodes: readonly number[]
+  /** The names of the nodes, if they have any. */
+  readonly names?: readonly string[]
   readonly steps: readonly StoryStep[]
   /** The index of the step at which the cycle of a liveness counterexample begins. */
   readonly loop?: number
@@ -39,6 +41,8 @@ export interface StoryStep {
 
 export interface NodeSnapshot {
   readonly up: boolean
+  /** The node is not `up`, and may yet be running: its trace has a gap. */
+  readonly unknown?: boolean
   /** The phase of the first machine that has phases. */
   readonly phase: string
   /** The state fields by name, formatted in the syntax of the spec language. */

@@ -1,7 +1,7 @@
 import type { Event } from './format.ts'
 
 /** Fields with the XML of a CIB, or with bytes of messages that may carry a part of it. */
-const cibFields: ReadonlySet<string> = new Set(['source', 'body', 'pieces', 'parts'])
+export const cibFields: ReadonlySet<string> = new Set(['source', 'body', 'pieces', 'parts'])
 
 /** Replaces CIB texts by their sizes, for reports. They are ciphertext or, in traces of earlier releases, contain passwords. */
 export function withoutCib({ node, index, time, digest, input, effects, changed }: Event): Event {

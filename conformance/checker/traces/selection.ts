@@ -13,9 +13,42 @@ export interface Selection extends Window {
 }
 
 /** An event as a full trace has it, without its digest, and at the time of the system clock. */
-export function withResults(event: Event, { node: { stack }, clockStep }: Stretch, { step, before }: Replayed): Event {
-  const { node, index, time, input, seen, digest } = event
-  const effects = step ? encodeEffects(stack, step.effects) : []
-  const changed = step && before && changedFields(stack, before, step.state)
-  return { node, index, time: time + clockStep, input, seen, digest, effects, changed }
+export function withResults(event: Event, stretch: Stretch, replayed: Replayed): Event {
+  return new ReplayedEvent(event, stretch, replayed)
+}
+
+/** What a visitor gets. The results are encoded on demand, since that costs more than the replay. */
+export class ReplayedEvent implements Event {
+  readonly node: Event['node']
+  readonly index: number
+  readonly time: number
+  readonly seen: Event['seen']
+  readonly digest: string
+  readonly stretch: Stretch
+  readonly replayed: Replayed
+  readonly #recorded: Event
+
+  constructor(event: Event, stretch: Stretch, replayed: Replayed) {
+    this.node = event.node
+    this.index = event.index
+    this.time = event.time + stretch.clockStep
+    this.seen = event.seen
+    this.digest = event.digest
+    this.stretch = stretch
+    this.replayed = replayed
+    this.#recorded = event
+  }
+
+  get input(): Event['input'] {
+    return this.#recorded.input
+  }
+
+  get effects(): Event['effects'] {
+    return encodeEffects(this.stretch.node.stack, this.replayed.step?.effects ?? [])
+  }
+
+  get changed(): Event['changed'] {
+    const { step, before } = this.replayed
+    return step && before && changedFields(this.stretch.node.stack, before, step.state)
+  }
 }

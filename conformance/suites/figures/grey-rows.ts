@@ -25,7 +25,7 @@ export function installSlowFsync({ folder, hosts }: Lab): void {
   for (const host of hosts) host.daemonEnvironment = ['LD_PRELOAD=/run/lab/slow-fsync.so']
 }
 
-function slowDown(hosts: readonly Host[], seconds: number): void {
+export function slowDown(hosts: readonly Host[], seconds: number): void {
   for (const host of hosts) writeFileSync(host.file('/run/slow-fsync'), ' '.repeat(seconds))
 }
 

@@ -87,7 +87,7 @@ async function inBrowser(reader: Reader): Promise<void> {
   )
   const browser = await (await import('../viewer/browser.ts')).openBrowser(chromium)
   try {
-    const page = await browser.open(pathToFileURL(path.join(reader.folder, 'web.html')).href, '')
+    const page = await browser.open(pathToFileURL(path.join(reader.folder, 'web.html')).href, 'dark')
     const output = [...page.errors, await page.evaluate("said.join(' ')")].join('\n')
     if (!output.startsWith('Waiting {"kind":"Request"} {"leads":true')) throw new Error(output)
   } finally {

@@ -18,7 +18,7 @@ function writeConf({ lab, others, last }: Cluster, listed: boolean): void {
   lab.write('etc/corosync.conf', `${corosyncConf(others)}satellites {\n${listed ? satellite : ''}\n}\n`)
 }
 
-async function up(cluster: Cluster): Promise<void> {
+export async function up(cluster: Cluster): Promise<void> {
   writeConf(cluster, true)
   await cluster.install(configuration())
   await cluster.start(...cluster.hosts)
@@ -41,7 +41,7 @@ function expectUntouched(cluster: Cluster): void {
 }
 
 /** Which ring node claims the satellite depends on the order in which the nodes start. */
-function parentOf(cluster: Cluster): Host {
+export function parentOf(cluster: Cluster): Host {
   const id = [...cluster.last.log('muster.log').matchAll(/node (\d+) is the parent now/g)].at(-1)?.[1]
   cluster.expect('the satellite has a parent', id !== undefined)
   return cluster.host(Number(id))

@@ -30,20 +30,24 @@ export const ring: Setup = {
   configs: () => ({}),
 }
 
-const cib = (fencing: boolean) => `<cib><configuration><crm_config><cluster_property_set id="options">
+const cib = (
+  fencing: boolean,
+  more: string,
+  sections: string,
+) => `<cib><configuration><crm_config><cluster_property_set id="options">
 <nvpair id="fencing" name="stonith-enabled" value="${fencing}"/></cluster_property_set></crm_config><nodes/><resources>
 <primitive id="power" class="stonith" type="fence_trial"/>
 <primitive id="web" class="ocf" provider="muster" type="Trial"/>
-</resources><constraints/></configuration></cib>`
+${more}</resources><constraints/>${sections}</configuration></cib>`
 
 /** Nodes that run a resource, with agents that take 30 ms, or 300 to stop, and devices that always work. */
-export function resources(fencing = true): Setup {
+export function resources(fencing = true, more = '', sections = ''): Setup {
   const running = new Map<NodeId, Set<string>>()
   return {
     stackOf: () => ({ name: 'CorosyncController', machines: controllerMachines }),
     configs: nodes => {
       const members = nodes.map(id => ({ id, name: `node-${id}` }))
-      const { cluster, diagnostics } = clusterOf(cib(fencing), 'cib.xml', members)
+      const { cluster, diagnostics } = clusterOf(cib(fencing, more, sections), 'cib.xml', members)
       if (!cluster) throw new Error(diagnostics[0]?.message)
       return { Controller: { initial: cluster } }
     },

@@ -1,4 +1,5 @@
 import { chromium } from 'playwright-core'
+import { until } from '../../../src/launch/until.ts'
 
 /** A page as the suite drives it. */
 export interface Page {
@@ -11,7 +12,13 @@ export interface Page {
   readonly text: (selector: string) => Promise<string>
   readonly attribute: (selector: string, name: string) => Promise<string | null>
   readonly evaluate: (expression: string) => Promise<unknown>
-  readonly screenshot: (file: string) => Promise<unknown>
+  /** Takes the first screen, or so many pixels of it from the top. */
+  readonly screenshot: (file: string, height?: number) => Promise<unknown>
+  /** These take a share of the element's width, from 0 to 1. */
+  readonly clickAt: (selector: string, share: number) => Promise<void>
+  readonly drag: (selector: string, from: number, to: number) => Promise<void>
+  readonly wheel: (selector: string, pixels: number) => Promise<void>
+  readonly until: (expression: string) => Promise<unknown>
   /** Returns the selected step, from the page's URL. */
   readonly chosen: () => Promise<string>
   readonly resize: (width: number) => Promise<void>
@@ -24,22 +31,28 @@ const quiet = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-ru
 const quieter = ['--disable-component-update', '--disable-sync']
 
 export async function openBrowser(executablePath: string): Promise<{
-  readonly open: (url: string, name: string) => Promise<Page>
+  readonly open: (url: string, scheme: 'light' | 'dark') => Promise<Page>
   readonly close: () => Promise<void>
 }> {
   const browser = await chromium.launch({ executablePath, headless: true, args: [...quiet, ...quieter] })
   return {
-    open: async (url, name) => {
-      const dark = name.length % 2 === 0
+    open: async (url, colorScheme) => {
       const page = await browser.newPage({
-        viewport: { width: 1300, height: 800 },
-        colorScheme: dark ? 'dark' : 'light',
+        viewport: { width: 1400, height: 900 },
+        colorScheme,
       })
       const errors: string[] = []
       page.on('pageerror', error => errors.push(String(error)))
       page.on('console', message => {
         if (message.type() === 'error') errors.push(message.text())
       })
+      page.on('request', request => {
+        if (request.url() !== url) errors.push(`the page loads ${request.url()}`)
+      })
+      async function pointIn(selector: string, share: number): Promise<[number, number]> {
+        const { x = 0, y = 0, width = 0 } = (await page.locator(selector).first().boundingBox()) ?? {}
+        return [x + share * width, y + 8]
+      }
       await page.goto(url)
       return {
         errors,
@@ -55,7 +68,24 @@ export async function openBrowser(executablePath: string): Promise<{
         text: async selector => (await page.locator(selector).first().textContent()) ?? '',
         attribute: (selector, name_) => page.locator(selector).first().getAttribute(name_),
         evaluate: expression => page.evaluate(expression),
-        screenshot: file => page.screenshot({ path: file, fullPage: true }),
+        screenshot: (file, height = 900) => page.screenshot({ path: file, clip: { x: 0, y: 0, width: 1400, height } }),
+        clickAt: async (selector, share) => page.mouse.click(...(await pointIn(selector, share))),
+        drag: async (selector, from, to) => {
+          await page.mouse.move(...(await pointIn(selector, from)))
+          await page.mouse.down()
+          await page.mouse.move(...(await pointIn(selector, to)), { steps: 3 })
+          await page.mouse.up()
+        },
+        wheel: async (selector, pixels) => {
+          await page.mouse.move(...(await pointIn(selector, 0.5)))
+          await page.keyboard.down('Control')
+          await page.mouse.wheel(0, pixels)
+          await page.keyboard.up('Control')
+        },
+        until: async expression => {
+          // The page's policy forbids the `eval` with which playwright would wait.
+          if (!(await until(() => page.evaluate(expression), 30_000, 50))) errors.push(`never true: ${expression}`)
+        },
         chosen: async () => /step=(\d+)/.exec(page.url())?.[1] ?? '',
         resize: width => page.setViewportSize({ width, height: 800 }),
         close: () => page.close(),

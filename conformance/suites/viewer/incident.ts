@@ -28,6 +28,8 @@ export async function incident(page: Page, check: Check): Promise<void> {
     page.evaluate(`[...document.querySelectorAll('${selector}')].map(one => one.textContent)`)
   check('the answer', (await page.text('.answer strong')).startsWith('op3 was fenced by op1'), true)
   check('the lanes', await texts('#heads b'), ['op1 (node 1)', 'op2 (node 2)', 'op3 (node 3)'])
+  check('a track for each node', ((await texts('#names .name b')) as string[]).slice(0, 3), ['op1', 'op2', 'op3'])
+  check('the outage is shaded, with its length', /^down about \d+ s$/.test(await page.text('#plot .length')), true)
   check('all events are there', (await page.count('.row')) > 1_500, true)
   check('markup is text', await page.evaluate(`document.body.textContent.includes(${JSON.stringify(markup)})`), true)
   check('and does nothing', await page.evaluate('window.hostile === undefined'), true)

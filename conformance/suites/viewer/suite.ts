@@ -5,11 +5,12 @@ import { draw } from '../../../src/explore-runner/reports.ts'
 import type { Story, StoryStep } from '../../../src/report/story.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import type { Check, Page } from './browser.ts'
+import { executablePath } from './chromium.ts'
 import { incident, incidentPage, replay, replayPage } from './incident.ts'
+import { timelinePages, timelineScenarios } from './timeline.ts'
 import { trace, tracePage } from './trace.ts'
 
 const suite = 'viewer'
-const executablePath = process.env.MUSTER_CHROMIUM ?? '/usr/bin/chromium'
 
 /** Drives the HTML pages for runs, incidents and replays in a real browser, by keys and by clicks. */
 export async function viewer(): Promise<SuiteResult> {
@@ -27,7 +28,9 @@ export async function viewer(): Promise<SuiteResult> {
   try {
     const story = path.join(folder, 'story.html')
     writeFileSync(story, draw('html', large()))
+    const pages = await timelinePages(folder)
     const all = [
+      ...timelineScenarios.map(({ name, page, play }) => ({ name, play, file: pages[page] })),
       ...Object.entries(scenarios).map(([name, play]) => ({ name, play, file: story })),
       {
         name: 'an incident has its answer first, and a lane for each node',
@@ -43,7 +46,7 @@ export async function viewer(): Promise<SuiteResult> {
     ]
     for (const { name, play, file } of all) {
       const lines: string[] = []
-      const page = await browser.open(`file://${file}`, name)
+      const page = await browser.open(`file://${file}`, name.length % 2 === 0 ? 'dark' : 'light')
       const check = (what: string, found: unknown, wanted: unknown) => {
         looks++
         if (JSON.stringify(found) !== JSON.stringify(wanted))
@@ -58,7 +61,7 @@ export async function viewer(): Promise<SuiteResult> {
     await browser.close()
     rmSync(folder, { recursive: true })
   }
-  const played = Object.keys(scenarios).length + 3
+  const played = Object.keys(scenarios).length + timelineScenarios.length + 3
   return { suite, played, matched: played - failures.length, looks, failures, leftOut: [] }
 }
 

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { Check, Page } from './browser.ts'
+import { diagram } from './timeline.ts'
 
 /** Runs `muster show` on a trace in which node 3 has replaced its own file when it restarted. Returns the page's path. */
 export function tracePage(folder: string): string {
@@ -19,9 +20,13 @@ export function tracePage(folder: string): string {
 }
 
 export async function trace(page: Page, check: Check): Promise<void> {
-  /** For each node, whether its lifeline is solid in the first row. */
-  const solid = `[...document.querySelectorAll('svg line[stroke-width]')].slice(0, 3).map(one => !one.hasAttribute('stroke-dasharray'))`
-  check('node 2 has yet to start, and node 3 ran before its trace', await page.evaluate(solid), [true, false, true])
-  const row = await page.text('svg .row:has-text("receives Join") text:not(.soft)')
-  check('a row has the fields of its message', /receives Join\(\w+: .*\) from \d/.test(row), true)
+  check('a ring without resources has a track for each node', await page.count('#names .name'), 3)
+  await page.click('#diagram')
+  await page.until(`${diagram}?.querySelector('svg .row')`)
+  await page.press('Home')
+  await page.until(`${diagram}.querySelector('#step-0')`)
+  const lines = `[...${diagram}.querySelectorAll('svg line[y2="24"]')].map(one => one.dataset.node)`
+  check('node 2 has yet to start, and node 3 ran before its trace', await page.evaluate(lines), ['0', '2'])
+  const sent = `JSON.parse(${diagram}.getElementById('story').textContent).steps.flatMap(one => one.sends)[0].name`
+  check('a message has its fields', /^Join\(\w+: .*\)$/.test(String(await page.evaluate(sent))), true)
 }

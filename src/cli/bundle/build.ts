@@ -1,7 +1,7 @@
 /*
  * A step of the build. It joins the modules of `muster check` into one script, runs some small checks, and keeps the bytecode that V8
  * compiled for them. It then redirects the compiled `only-check.js` to the bundle. The compiler overwrites that file, so a stale
- * bundle never runs.
+ * bundle never runs. It also bundles the script of the timeline.
  */
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -9,6 +9,7 @@ import { isBuiltin } from 'node:module'
 import path from 'node:path'
 import v8 from 'node:v8'
 import { type Plugin, rolldown } from 'rolldown'
+import { pageScriptFile } from '../../explore-runner/reports.ts'
 import { packageRoot } from '../../spec-loader/project.ts'
 import { bundleFile, cacheFile, loadBundle } from './load.ts'
 
@@ -70,6 +71,13 @@ async function bundled(): Promise<string> {
   return text.replace(/[\u0080-\uffff]/g, one => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }
 
+/** The script of the timeline, with d3's modules. Every page carries it, and so their licences. */
+async function pageScript(): Promise<string> {
+  const bundle = await rolldown({ input: path.join(packageRoot(), 'src/report/page/main.ts'), platform: 'browser' })
+  const { output } = await bundle.generate({ format: 'iife', minify: true, comments: false })
+  return `${output[0].code}\n${licencesOf(output[0].moduleIds)}`
+}
+
 async function trained(): Promise<Buffer> {
   // A search changes V8's flags, and a cache fits only the flags with which it was made.
   v8.setFlagsFromString = () => {}
@@ -83,6 +91,7 @@ async function trained(): Promise<Buffer> {
   return codeCache()
 }
 
+writeFileSync(pageScriptFile(), await pageScript())
 writeFileSync(bundleFile, await bundled())
 writeFileSync(cacheFile, await trained())
 writeFileSync(entry, "import { loadBundle } from './bundle/load.js'\nexport const { run } = loadBundle()\n")

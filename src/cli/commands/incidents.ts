@@ -30,7 +30,7 @@ export const conform: Verb = new Verb(
 
 export const show: Verb = new Verb(
   'show <files...>',
-  'draw traces, logs or a support archive, with a lane for each node',
+  'draw traces, logs or a support archive as a timeline',
   'muster show traces/split-and-heal.accepted.jsonl --report html=run.html',
 )
   .option('--report <format[=file]>', 'html, shiviz or mermaid; may be repeated', repeated, [])
@@ -43,7 +43,7 @@ export const show: Verb = new Verb(
   .optionsGroup('For traces:')
   .option('--since <time>', 'draw from this time or age on, such as 12h or "2027-01-05 23:10"', moment)
   .option('--until <time>', 'draw up to this time or age', moment)
-  .option('--recording <name>', "which recording of a store, such as ticket.shop (default: the ring's)")
+  .option('--recording <name>', 'draw only this recording of a store, such as ticket.shop')
   .option('--all-steps', 'also draw the repeated steps of a store, such as the rotation of the token')
   .option('--spec <folder>', 'replay a store or a window with these specs')
   .action(async (files, options) => setExitCode((await import('../show.ts')).run(files, options)))

@@ -14,11 +14,16 @@ export function named(given: readonly Fact[]): { readonly facts: Fact[]; readonl
   const spelling = spellings(new Set(whole.flatMap(one => fields.flatMap(field => one[field] ?? []))))
   const spelt = whole.map(one => renamed(one, name => spelling.get(name)))
   const ids = namesById(spelt)
-  const nameOf = (name: string): string | undefined => {
+  // The rings of different sites have the same ids, and each of Muster's logs says which node has one there.
+  const joins = spelt.filter(
+    ({ kind, program, node }) => kind === 'node-joined' && program === 'muster' && !byId.test(node),
+  )
+  const inFile = new Map(joins.map(({ told, value, node }) => [`${value} ${told.file}`, node]))
+  const nameIn = (file: string) => (name: string) => {
     const id = byId.exec(name)?.[1]
-    return id && (ids.get(Number(id)) ?? `node ${id}`)
+    return id && (inFile.get(`${id} ${file}`) ?? ids.get(Number(id)) ?? `node ${id}`)
   }
-  return { facts: spelt.map(one => renamed(one, nameOf)), ids }
+  return { facts: spelt.map(one => renamed(one, nameIn(one.told.file))), ids }
 }
 
 /** Drops the facts whose line ends with the beginning of another name, since that line may have been cut off. */

@@ -8,12 +8,10 @@ import { clockOf } from '../incidents/sentences.ts'
 import type { ReplayedAnswer } from '../replay/replay.ts'
 import { replayText } from '../replay/text.ts'
 import { placeOf, type Statement, type Told } from '../told.ts'
+import { type Moment, tracksOfLogs } from './tracks.ts'
 
 /** Larger numbers make a browser slow, or do not fit on a screen. */
 const most = { rows: 4_000, answers: 50, lanes: 32, places: 4 }
-
-/** An event with its position in the timeline. */
-type Moment = Pick<Diagnosis['events'][number], 'text' | 'told' | 'source' | 'about'> & { readonly at: number }
 
 /** Lays out a diagnosis chronologically, with each event in the lane of the node that it concerns. */
 export function lanesOf(title: string, diagnosis: Diagnosis, unread: readonly string[]): Lanes {
@@ -45,7 +43,16 @@ export function lanesOf(title: string, diagnosis: Diagnosis, unread: readonly st
   ] as const
   const notes = [...unread, ...diagnosis.notes, ...leftOut.flatMap(([n, text]) => (n > 0 ? `${n} ${text}.` : []))]
   const advice = diagnosis.advice.map(cite)
-  return { title, lanes: labels, rows, answers: answers.map(one => answerOf(one, rowOf)), advice, notes }
+  const tracks = tracksOfLogs(shown, names, answers, diagnosis.timeline)
+  return {
+    title,
+    chart: tracks && { tracks },
+    lanes: labels,
+    rows,
+    answers: answers.map(one => answerOf(one, rowOf)),
+    advice,
+    notes,
+  }
 }
 
 /** Returns the events, and those cited lines that are no event by themselves. */

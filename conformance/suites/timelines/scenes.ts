@@ -1,0 +1,125 @@
+import { cpSync, existsSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
+import { Lab } from '../../lab/hosts/lab.ts'
+import { muster } from '../../lab/hosts/muster.ts'
+import { configuration, failover } from '../failovers/faults.ts'
+import { installSlowFsync, slowDown } from '../figures/grey-rows.ts'
+import { parentOf, up } from '../satellite-resources/scenarios.ts'
+import { withSatellite } from '../satellite-resources/stack.ts'
+import { Cluster } from '../services/cluster.ts'
+import { downtime } from '../services/history.ts'
+import { Sites } from '../sites/sites.ts'
+
+/** What the lab did, and what its observer saw from outside. */
+export interface Observed {
+  /** The host that suffered the fault. */
+  readonly victim: string
+  /** By resource: the seconds without it, and its host at the end. */
+  readonly resources: Readonly<Record<string, { readonly down: number; readonly on: string }>>
+}
+
+/** A running lab. Its fault resolves with the victim's name once the cluster has recovered. */
+interface Stage {
+  readonly lab: Lab
+  readonly setUp: () => Promise<void>
+  readonly fault: () => Promise<string>
+  /** The observer's name for each resource. */
+  readonly watched: Readonly<Record<string, string>>
+}
+
+/** The calm before and after a fault. */
+const calmMs = 6000
+const fencingMs = 3000
+
+/** Three nodes, of which op3 runs the group `site` and `db`. */
+function ofThree(fault: (cluster: Cluster) => Promise<void>, prepare?: (lab: Lab) => void): (folder: string) => Stage {
+  return folder => {
+    const cluster = new Cluster(new Lab(folder, 3), muster('muster', packageRoot()))
+    cluster.lab.power.latency = fencingMs
+    return {
+      lab: cluster.lab,
+      watched: { web: 'nginx', db: 'db' },
+      setUp: async () => {
+        prepare?.(cluster.lab)
+        // The traces cannot show when between two monitors a resource has failed.
+        const { resources, ...rest } = configuration()
+        await cluster.up({ ...rest, resources: resources.map(one => one.replace('interval="2s"', 'interval="1s"')) })
+        await cluster.active('db', cluster.last)
+      },
+      fault: () => fault(cluster).then(() => cluster.last.name),
+    }
+  }
+}
+
+export const scenes: Readonly<Record<string, (folder: string) => Stage>> = {
+  'power-loss': ofThree(async cluster => {
+    await cluster.powerOff(cluster.last)
+    await failover(cluster)
+  }),
+  partition: ofThree(async cluster => {
+    cluster.isolate(cluster.last)
+    await failover(cluster)
+  }),
+  'failed-stop': ofThree(async cluster => {
+    cluster.inject('db-stop-op3', "sleep 2; echo 'ocf-exit-reason:the data directory is busy' >&2; exit 1")
+    await cluster.last.shell('rm /run/witness/db')
+    await failover(cluster)
+  }),
+  'slow-disk': ofThree(async cluster => {
+    slowDown(cluster.others, 3)
+    await cluster.standby(cluster.last, true)
+    await cluster.served(...cluster.others)
+    await cluster.active('db', ...cluster.others)
+    slowDown(cluster.others, 0)
+  }, installSlowFsync),
+  'lost-parent': folder => {
+    const cluster = new Cluster(new Lab(folder, 4), withSatellite('muster', packageRoot()))
+    cluster.lab.power.latency = fencingMs
+    const fault = async (): Promise<string> => {
+      const parent = parentOf(cluster)
+      await cluster.powerOff(parent)
+      await cluster.fenced(parent)
+      await cluster.until('the satellite has another parent', () => parentOf(cluster) !== parent)
+      return parent.name
+    }
+    return { lab: cluster.lab, watched: { web: 'nginx' }, setUp: () => up(cluster), fault }
+  },
+  sites: folder => {
+    const sites = new Sites(folder, packageRoot(), {})
+    const fault = async (): Promise<string> => {
+      sites.cut()
+      await sites.runsAt([sites.b])
+      return sites.a.name
+    }
+    return { lab: sites.lab, watched: { shop: 'shop' }, setUp: () => sites.setUp(), fault }
+  },
+}
+
+/** Plays a scene in FOLDER/lab. Leaves the trace stores, and nothing else, in FOLDER/stores, and FOLDER/observed.json. */
+export async function record(name: string, folder: string): Promise<void> {
+  const { lab, setUp, fault, watched } = (scenes[name] as (folder: string) => Stage)(path.join(folder, 'lab'))
+  try {
+    await setUp()
+    await sleep(calmMs)
+    const first = lab.samples.length - 1
+    const victim = await fault()
+    await sleep(calmMs)
+    const resources = Object.entries(watched).map(([resource, seen]) => [
+      resource,
+      { down: downtime(lab.samples.slice(first), seen, Date.now()), on: lab.active(seen).join() },
+    ])
+    writeFileSync(
+      path.join(folder, 'observed.json'),
+      JSON.stringify({ victim, resources: Object.fromEntries(resources) }),
+    )
+  } finally {
+    await lab.close()
+  }
+  for (const host of lab.hosts)
+    for (const state of ['muster', 'muster-ticket']) {
+      const store = host.disk(`lib/${state}/traces`)
+      if (existsSync(store)) cpSync(store, path.join(folder, 'stores', host.name, state, 'traces'), { recursive: true })
+    }
+}

@@ -1,0 +1,1 @@
+export const executablePath: string = process.env.MUSTER_CHROMIUM ?? '/usr/bin/chromium'

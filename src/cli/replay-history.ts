@@ -1,0 +1,152 @@
+import path from 'node:path'
+import type { Judgement } from '../../conformance/checker/traces/judgement.ts'
+import { firstHeaderOf } from '../../conformance/checker/traces/segments.ts'
+import type { ReplayedEvent } from '../../conformance/checker/traces/selection.ts'
+import { groupedBy } from '../core/lists.ts'
+import type { Entry, Recorded } from '../history/entries.ts'
+import { History } from '../history/history.ts'
+import { type Account, accountOf } from '../history/incidents.ts'
+import { Observer } from '../history/observer.ts'
+import type { Step } from '../history/step.ts'
+import type { Event, Header } from '../trace/format.ts'
+import type { Window } from '../trace/segments.ts'
+import type { Recording, Stored } from './conform/recordings.ts'
+import { type Verdict, verdictsOf } from './conform/stored.ts'
+import { checkTraceFiles } from './conform/traces.ts'
+
+export interface HistoryOptions extends Window {
+  readonly spec?: string | undefined
+}
+
+/** Also gets the steps of a recording. A replay may take several passes, of which the last one counts. */
+export interface Follower {
+  readonly add: (step: Step) => void
+}
+
+export interface Replayed<F> {
+  readonly account: Account
+  readonly verdicts: readonly Verdict[]
+  /** By recording, one for each part of its replay, which resumes after a rejected step. */
+  readonly followers: ReadonlyMap<string, readonly F[]>
+}
+
+interface Part<F> {
+  readonly observer: Observer
+  readonly follower: F | undefined
+}
+
+/** A halt is a rejection too, and the failover after it is what an operator wants to see. */
+const maxResumptions = 3
+
+/** Checks the recordings as `muster conform` does, and derives one history in the same replay. Returns a text on misuse. */
+export async function replayHistory<F extends Follower>(
+  {
+    recordings: given,
+    named = text => text,
+  }: Pick<Stored, 'recordings'> & { readonly named?: Stored['named'] | undefined },
+  { since, until, spec }: HistoryOptions,
+  follow?: () => F,
+): Promise<Replayed<F> | string> {
+  const recordings = ringsApart(given)
+  const observed = withoutEvidence(recordings)
+  const nameOfFile = new Map(observed.flatMap(({ name, files }) => files.map(file => [file, name] as const)))
+  const current = new Map<string, Part<F>>()
+  function visitor(): (event: Event) => void {
+    let part: Part<F> | undefined
+    return given => {
+      const event = given as ReplayedEvent
+      if (!part) {
+        const name = nameOfFile.get(event.stretch.at.file)
+        if (name === undefined) return
+        part = { observer: new Observer(name), follower: follow?.() }
+        current.set(name, part)
+      }
+      const step = stepOf(event)
+      part.observer.observe(step)
+      part.follower?.add(step)
+    }
+  }
+  const stored: Stored = { recordings, named, others: [], omissions: [], unread: [], hasReport: false }
+  const verdicts = await verdictsOf(stored, { since, until, spec, visitor })
+  if (typeof verdicts === 'string') return verdicts
+  const parts: Recorded[] = []
+  const followers = new Map<string, F[]>()
+  for (const { name, files } of observed) {
+    let judgement: Judgement | string | undefined = verdicts.find(one => one.recording === name)
+    for (let resumed = 0; typeof judgement === 'object'; resumed++) {
+      const { observer, follower } = current.get(name) ?? { observer: new Observer(name) }
+      current.delete(name)
+      const entries = entriesOf(judgement, observer)
+      const recorded = observer.recorded()
+      parts.push({ ...recorded, entries: [...recorded.entries, ...entries] })
+      if (follower) followers.set(name, [...(followers.get(name) ?? []), follower])
+      if (judgement.judgement !== 'rejected' || resumed === maxResumptions) break
+      judgement = await checkTraceFiles(files, { since: judgement.rejection.time + 0.001, until, spec, visitor })
+    }
+  }
+  return { account: accountOf(new History(parts)), verdicts, followers }
+}
+
+/** The evidence of an earlier rejection repeats a part of a store. */
+export function withoutEvidence(recordings: readonly Recording[]): readonly Recording[] {
+  const current = recordings.filter(one => !one.name.startsWith('rejected.'))
+  return current.length > 0 ? current : recordings
+}
+
+function stepOf(event: ReplayedEvent): Step {
+  const { index, time, seen, stretch, replayed } = event
+  const { outside, before, step } = replayed
+  const isStop = !step && event.input.kind === 'stop'
+  return { node: stretch.node, stretch, index, time, seen, isStop, input: outside?.input, before, result: step }
+}
+
+function entriesOf(judgement: Judgement, { keyOf }: Observer): Entry[] {
+  const gaps = (judgement.gaps ?? []).flatMap(({ node, from, until, why }): Entry[] =>
+    from === undefined || until === undefined ? [] : [{ kind: 'gap', by: keyOf(node), index: 0, at: from, until, why }],
+  )
+  if (judgement.judgement !== 'rejected') return gaps
+  const { node, index, time, why } = judgement.rejection
+  const error = /^the node halted with "(.*?)"?, at the input /.exec(why)?.[1]
+  return [
+    ...gaps,
+    { kind: error === undefined ? 'rejection' : 'halt', by: keyOf(node), index, at: time, why: error ?? why },
+  ]
+}
+
+/** Separates the rings of different sites. State folders do not say to which ring they belong, but each header lists the nodes of its ring. */
+export function ringsApart(recordings: readonly Recording[]): Recording[] {
+  const names = new Set(recordings.map(one => one.name))
+  return recordings.flatMap(({ name, files }) => {
+    const rings: { readonly nodes: Set<string>; readonly files: string[] }[] = []
+    const stores = [...groupedBy(files, file => path.dirname(file)).values()].map(own => ({
+      own,
+      header: firstHeaderOf(own),
+    }))
+    for (const { own, header } of stores.sort((a, b) => nodesIn(b.header).length - nodesIn(a.header).length)) {
+      const nodes = nodesIn(header)
+      const hasId = (one: (typeof rings)[number]): boolean =>
+        [...one.nodes].some(node => node.startsWith(`${header?.node} `))
+      const known =
+        nodes.length > 0 ? rings.find(ring => nodes.some(one => ring.nodes.has(one))) : (rings.find(hasId) ?? rings[0])
+      if (known) known.files.push(...own)
+      else rings.push({ nodes: new Set(nodes), files: [...own] })
+    }
+    return rings.map((ring, i) => {
+      let [own, number] = [name, 1]
+      while (i > 0 && names.has(own)) own = `${name.replace(/:\d+$/, '')}:${++number}`
+      names.add(own)
+      return { name: own, files: ring.files }
+    })
+  })
+}
+
+/** The id and name of each node in the first CIB of a ring node. Other daemons have none. */
+function nodesIn(header: Header | undefined): string[] {
+  const { hosts, cib } = (header?.config.Controller?.initial ?? {}) as {
+    hosts?: unknown
+    cib?: { nodes?: { name?: unknown }[] }
+  }
+  return (Array.isArray(hosts) ? hosts : [])
+    .filter(Array.isArray)
+    .map(([id, host]) => `${id} ${cib?.nodes?.[host]?.name}`)
+}

@@ -1,0 +1,128 @@
+import { groupedBy } from '../core/lists.ts'
+import type { Entry, Key, Period } from './entries.ts'
+import type { History } from './history.ts'
+import { firstWhere, union, within, without } from './periods.ts'
+import { type Service, type Stay, servingOf } from './services.ts'
+
+/** What the cluster was doing or waiting for. `new ring` follows a fencing that was quicker than the token's timeout. */
+export interface Phase extends Period {
+  readonly name: 'detection' | 'stop' | 'fencing' | 'new ring' | 'wait for the ticket' | 'start' | 'waiting'
+}
+
+/** A period in which a resource, or a member of a group, served on no node. */
+export interface Outage extends Period {
+  /** The name of the resource or its group. */
+  readonly name: string
+  readonly services: readonly Service[]
+  readonly left: Key
+  /** It is absent if the outage lasts at the end of the traces. */
+  readonly reached: Key | undefined
+  /** It may have begun up to so many milliseconds after `from`, between two monitors. */
+  readonly doubt: number
+  /** Whether it began with a stop or demotion that the cluster had decided. */
+  readonly isOrderly: boolean
+  readonly phases: readonly Phase[]
+}
+
+type Gap = Omit<Outage, 'phases' | 'name'>
+
+/** The reasons for which a resource is meant to be stopped. */
+const intended = /target-role|no longer configured|stop-all-resources/
+
+/** The outages of each resource that is in no group, and of each group, in the order of their beginning. */
+export function outagesOf(history: History, services: readonly Service[]): Outage[] {
+  const actions = groupedBy(history.all('action'), one => one.resource)
+  const units = groupedBy(
+    services.filter(one => !one.isFenceDevice),
+    one => `${one.rings.join()}/${one.group ?? one.name}`,
+  )
+  return [...units.values()]
+    .flatMap(members => {
+      const name = members[0]?.group ?? members[0]?.name ?? ''
+      const own = members.flatMap(one => actions.get(one.name) ?? []).sort((a, b) => a.at - b.at)
+      const gaps = members.flatMap(one => gapsOf(history, one, actions.get(one.name) ?? []))
+      return joined(gaps).map(gap => ({ ...gap, name, phases: phasesOf(history, gap, own) }))
+    })
+    .sort((a, b) => a.from - b.from)
+}
+
+export function gapsOf(history: History, service: Service, actions: readonly Entry<'action'>[]): Gap[] {
+  const serving = servingOf(service)
+  const periods = union(serving)
+  const [ending, beginning] = [
+    new Map(serving.map(one => [one.until, one])),
+    new Map(serving.map(one => [one.from, one])),
+  ]
+  return without({ from: periods[0]?.from ?? history.until, until: history.until }, periods).flatMap(
+    ({ from, until }) => {
+      const { node } = ending.get(from) as Stay
+      const [first] = within(actions, from, from).filter(one => one.node === node)
+      if (first?.task !== 'monitor' && first?.reasons.some(why => intended.test(why))) return []
+      const doubt = from - Math.max(first?.lastGood ?? from, history.from)
+      const isOrderly = first?.task === 'stop' || first?.task === 'demote'
+      return {
+        from: from - doubt,
+        until,
+        services: [service],
+        left: node,
+        reached: beginning.get(until)?.node,
+        doubt,
+        isOrderly,
+      }
+    },
+  )
+}
+
+/** A group is down while any of its members is. */
+function joined(gaps: readonly Gap[]): Gap[] {
+  const all: Gap[] = []
+  for (const gap of gaps.toSorted((a, b) => a.from - b.from)) {
+    const last = all.at(-1)
+    if (!last || gap.from > last.until) all.push(gap)
+    else {
+      const { until, reached } = gap.until > last.until ? gap : last
+      all[all.length - 1] = { ...last, until, reached, services: [...new Set([...last.services, ...gap.services])] }
+    }
+  }
+  return all
+}
+
+/** Each milestone ends a phase that began with the previous one. */
+function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[]): Phase[] {
+  const { from, until, left, reached, doubt, isOrderly } = gap
+  const during = <E extends Entry>(entries: readonly E[]): E[] => within(entries, from, until)
+  const fenced = during(history.all('fencing', left)).find(one => one.isDone)
+  const call = within(history.all('fence-call', left), 0, fenced?.at ?? 0).at(-1)
+  const lost = isOrderly ? undefined : during(history.all('lost', left))[0]
+  const grants = gap.services.some(one => one.needsTicket) || history.ringOf(left) !== history.ringOf(reached ?? left)
+  const granted = during(history.all('ticket')).findLast(one => one.state === 'granted')
+  // The device may have answered while the ring was still waiting for the token.
+  const isEarly = call?.result === 'done' && lost !== undefined && call.until < lost.at
+  const milestones: readonly (readonly [Phase['name'], number | undefined])[] = [
+    ['detection', doubt > 0 ? from + doubt : undefined],
+    [
+      'stop',
+      during(actions).findLast(one => one.task === 'stop' && one.node === left && one.result !== 'pending')?.until,
+    ],
+    ['fencing', isEarly ? call.until : fenced?.at],
+    isEarly ? ['new ring', fenced?.at] : ['detection', lost?.at],
+    ['wait for the ticket', grants ? granted?.at : undefined],
+  ]
+  const ends = milestones
+    .flatMap(([name, at]) => (at !== undefined && at > from && at < until ? { name, at } : []))
+    .sort((a, b) => a.at - b.at)
+  const starts = actions.slice(firstWhere(actions, one => one.at >= (ends.at(-1)?.at ?? from)))
+  const start = starts.find(one => /^(?:start|promote)$/.test(one.task))?.at ?? until
+  // Nothing says what held up a start that came late or never.
+  if (reached === undefined || start - (ends.at(-1)?.at ?? from) > longestPlanMs)
+    ends.push({ name: 'waiting', at: reached === undefined ? until : Math.min(start, until) })
+  const phases: Phase[] = []
+  for (const { name, at } of [...ends, { name: 'start', at: until } as const]) {
+    const last = phases.at(-1)
+    if (last?.name === name) phases[phases.length - 1] = { ...last, until: at }
+    else if (at > (last?.until ?? from)) phases.push({ name, from: last?.until ?? from, until: at })
+  }
+  return phases
+}
+
+const longestPlanMs = 10_000

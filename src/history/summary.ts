@@ -1,0 +1,300 @@
+import { groupedBy, listed } from '../core/lists.ts'
+import type { Entry, Key } from './entries.ts'
+import type { History } from './history.ts'
+import { type Account, decisionToFence, type Incident, silentSince, successorOf } from './incidents.ts'
+import type { Outage } from './outages.ts'
+import { overlapping, within } from './periods.ts'
+import { servingOf } from './services.ts'
+import { clockText, downText, fencingText, lengthText } from './words.ts'
+
+/** A part of a sentence, with the entry that it rests on. */
+export interface Clause {
+  readonly text: string
+  readonly at: number
+  readonly entry: Entry
+}
+
+/** An incident in words. */
+export interface Summary {
+  /** What failed or changed, and how the cluster reacted, in the order of time. */
+  readonly events: readonly Clause[]
+  /** Where the services went, and how long they were down. */
+  readonly effects: readonly string[]
+  /** All that as one sentence. */
+  readonly sentence: string
+}
+
+const mostEvents = 5
+const mostOutages = 3
+
+export function summaryOf(account: Account, incident: Incident): Summary {
+  const { history } = account
+  const losses = lossesOf(history, incident)
+  const all = [
+    ...losses,
+    ...[failuresOf, ticketsOf, fencingsOf, delaysOf, adoptionsOf].flatMap(find => find(history, incident)),
+  ]
+  const explained = all.some(({ entry }) => !/^(?:stall|slow-save|parent)$/.test(entry.kind))
+  const causes = [...(explained ? [] : changesOf(history, incident)), ...all].sort((a, b) => a.at - b.at)
+  const distinct = [...groupedBy(causes, one => one.text).values()].flatMap(([first]) => first ?? [])
+  const events = distinct.length > mostEvents ? [...distinct.slice(0, mostEvents - 1), ...distinct.slice(-1)] : distinct
+  const effects = effectsOf(account, incident)
+  const told = events.map(one => one.text)
+  const story = told.length > 1 ? `${told.slice(0, -1).join(', ')}, and ${told.at(-1)}` : told.join()
+  return {
+    events,
+    effects,
+    sentence: `At ${clockText(events[0]?.at ?? incident.from)} ${[story, ...effects].filter(Boolean).join('; ')}.`,
+  }
+}
+
+function faultsOf<K extends Entry['kind']>({ faults }: Incident, kind: K): Entry<K>[] {
+  return (faults as readonly Entry[]).filter((one): one is Entry<K> => one.kind === kind)
+}
+
+/** Both sides of a partition lose each other. The incident is told from the side that has fenced, has quorum, or is larger. */
+function lossesOf(history: History, incident: Incident): Clause[] {
+  const { nameOf } = history
+  const fenced = new Set(faultsOf(incident, 'fencing').flatMap(one => (one.isDone ? one.node : [])))
+  const ringAfter = ({ by, at }: Entry): readonly Key[] =>
+    within(history.all('ring', by), at, history.until)[0]?.members ?? [by]
+  const hasQuorum = (key: Key, at: number): boolean =>
+    within(history.all('quorum', key), history.from, at + 2000).at(-1)?.quorate === true
+  const rank = (one: Entry<'lost'>): number =>
+    1e6 * Number(!fenced.has(one.by)) + 1e3 * Number(hasQuorum(one.by, one.at)) + ringAfter(one).length
+  const losses = faultsOf(incident, 'lost').sort((a, b) => rank(b) - rank(a))
+  const victims = new Map<Key, Entry<'lost'>>()
+  for (const one of losses) if (!victims.has(one.by) && !victims.has(one.node)) victims.set(one.node, one)
+  const kinds = groupedBy(victims.values(), ({ node, since, at }) => {
+    // The silence of a node whose fencing has begun needs no mention.
+    if ((decisionToFence(history, node, at)?.at ?? at) < since) return 'fenced'
+    if (within(history.all('fence-call', node), incident.from, since).length > 0) return 'fenced'
+    if (history.all('halt', node).some(one => Math.abs(one.at - since) < 5000)) return 'halted'
+    if (within(history.all('stall', node), since - 2000, at).length > 0) return 'stalled'
+    const life = within(history.all('traced', node), history.from, since).at(-1)
+    return life && life.until > since + Math.min(2000, (at - since) / 2) ? 'cut' : 'silent'
+  })
+  const clause = (kind: 'cut' | 'silent' | 'stalled', text: (some: readonly Entry<'lost'>[]) => string): Clause[] => {
+    const some = kinds.get(kind) ?? []
+    const [entry] = some
+    return entry
+      ? [
+          {
+            entry,
+            at: entry.since,
+            text: `${listed(
+              some.map(one => nameOf(one.node)),
+              4,
+            )} ${text(some)}`,
+          },
+        ]
+      : []
+  }
+  const cutText = (some: readonly Entry<'lost'>[]): string => {
+    const [first] = some as [Entry<'lost'>]
+    const isRing = history.machine(first.node).kind === 'node'
+    const others = isRing ? listed(ringAfter(first).map(nameOf), 4) : 'the ring'
+    return `${some.length > 1 ? 'were' : 'was'} cut off from ${others}`
+  }
+  const inquorate = (kinds.get('cut') ?? []).flatMap(
+    ({ node, since }) =>
+      within(history.all('quorum', node), since, incident.until + 2000).find(one => !one.quorate) ?? [],
+  )
+  const hasEnded = (some: readonly Entry<'lost'>[]): boolean =>
+    some.every(({ node, since }) =>
+      within(history.all('traced', node), history.from, since).some(one => one.until > since - 7000),
+    )
+  // A side that loses quorum cannot tell whether the others have failed, unless their own traces end.
+  const isMinority = (entry: Entry): boolean =>
+    !hasQuorum(entry.by, entry.at) &&
+    (kinds.get('silent') ?? []).every(one => history.all('traced', one.node).length === 0)
+  const lostContact = (one: Clause): Clause => ({
+    ...one,
+    text: `${nameOf(one.entry.by)} lost contact with ${one.text.replace(/ fell silent$/, '')} and had no quorum`,
+  })
+  // A whole site, or a single node, has no peer that could have lost it.
+  const unseen = incident.outages.flatMap(({ left, from }): Clause[] => {
+    const entry = within(history.all('traced', left), history.from, from).at(-1)
+    const isSilent = entry && !victims.has(left) && !fenced.has(left) && silentSince(history, left, from + 2) === from
+    return isSilent
+      ? [{ entry, at: from, text: `${nameOf(left)} ${entry.isStopped ? 'was shut down' : 'fell silent'}` }]
+      : []
+  })
+  return [
+    ...clause('silent', some => (hasEnded(some) ? 'fell silent (as in a power loss or crash)' : 'fell silent')).map(
+      one => (isMinority(one.entry) ? lostContact(one) : one),
+    ),
+    ...clause('cut', cutText),
+    ...inquorate.slice(0, 1).map(entry => ({
+      entry,
+      at: entry.at,
+      text: `${listed(
+        inquorate.map(one => nameOf(one.by)),
+        4,
+      )} lost quorum`,
+    })),
+    ...clause('stalled', () => 'dropped out of the ring').map(one => ({ ...one, at: one.entry.at })),
+    ...unseen,
+    ...faultsOf(incident, 'halt').map(entry => ({
+      entry,
+      at: entry.at,
+      text: `${nameOf(entry.by)} halted (${entry.why})`,
+    })),
+  ]
+}
+
+function failuresOf({ nameOf }: History, incident: Incident): Clause[] {
+  return faultsOf(incident, 'action').map(entry => {
+    const { task, resource, node, text, until } = entry
+    const reason = /^[^:]*: (.*)/.exec(text)?.[1]
+    const event = text.includes('does not run any more')
+      ? `a monitor found ${resource} stopped on ${nameOf(node)}`
+      : `the ${task} of ${resource} failed on ${nameOf(node)}`
+    return { entry, at: until, text: reason ? `${event} (${reason.slice(0, 120)})` : event }
+  })
+}
+
+function ticketsOf(history: History, incident: Incident): Clause[] {
+  const site = (entry: Entry): string => history.siteWithNodes(entry.by)
+  const leases = faultsOf(incident, 'lease')
+  const lost = leases.map(entry => {
+    const at = Math.min(entry.until, successorOf(history, entry)?.at ?? entry.until)
+    const subject = entry.unheard && incident.faults[0] === entry && leases.length === 1 ? 'it' : site(entry)
+    return { entry, at, text: `${subject} lost ticket ${entry.ticket} when its lease expired` }
+  })
+  const causes = leases.flatMap((entry): Clause[] => {
+    if (!entry.ending)
+      return [{ entry, at: entry.renewed, text: `the ticket member ${history.nameOf(entry.by)} fell silent` }]
+    const { members, since } = entry.unheard ?? {}
+    const others = listed(members?.map(history.nameOf) ?? [], 4)
+    return since === undefined
+      ? []
+      : [{ entry, at: since, text: `${site(entry)} lost contact with the ticket members ${others}` }]
+  })
+  const inCib = within(history.all('ticket'), incident.from - 2000, incident.until)
+  const ended = inCib
+    .filter(one => one.state !== 'granted' && !leases.some(({ ticket }) => ticket === one.ticket))
+    .map(entry => {
+      const text =
+        entry.state === 'expired'
+          ? `lost ticket ${entry.ticket} when its lease expired`
+          : `gave up ticket ${entry.ticket}`
+      return { entry, at: entry.at, text: `${site(entry)} ${text}` }
+    })
+  const gone = new Map([...lost, ...ended].reverse().map(one => [one.entry.ticket, one.at]))
+  const taken = [
+    ...within(history.all('lease'), incident.from + 1, incident.until),
+    ...inCib.filter(one => one.state === 'granted'),
+  ]
+    .filter(one => one.at >= (gone.get(one.ticket) ?? Number.POSITIVE_INFINITY))
+    .map(entry => ({
+      entry,
+      at: entry.at,
+      text: `${site(entry)} took ${gone.size > 1 ? `ticket ${entry.ticket}` : 'it'} over`,
+    }))
+  return [...causes, ...lost, ...ended, ...taken]
+}
+
+function fencingsOf(history: History, incident: Incident): Clause[] {
+  return faultsOf(incident, 'fencing').map(entry => {
+    // The ring may learn of the device's answer much later.
+    const call = within(history.all('fence-call', entry.node), incident.from, entry.at).findLast(
+      one => one.by === entry.executor,
+    )
+    return { entry, at: call && call.result !== 'pending' ? call.until : entry.at, text: fencingText(history, entry) }
+  })
+}
+
+function delaysOf({ nameOf }: History, incident: Incident): Clause[] {
+  return (['stall', 'slow-save'] as const).flatMap(kind => {
+    const all = faultsOf(incident, kind)
+    const [entry] = all
+    if (!entry) return []
+    const nodes = [...new Set(all.map(one => nameOf(one.by)))].sort()
+    const longest = `${all.length > 1 ? 'up to ' : ''}${lengthText(all.reduce((ms, one) => Math.max(ms, one.until - one.at), 0))}`
+    const disks = nodes.length > 1 ? `the disks of ${listed(nodes, 4)} were` : `the disk of ${nodes[0]} was`
+    const text =
+      kind === 'stall' ? `${listed(nodes, 4)} stalled for ${longest}` : `${disks} slow (a save took ${longest})`
+    return { entry, at: entry.at, text }
+  })
+}
+
+function adoptionsOf(history: History, incident: Incident): Clause[] {
+  const changes = within(history.all('parent'), incident.from, incident.until + 2000).filter(
+    one => one.parent && history.all('parent', one.node)[0] !== one,
+  )
+  return [...groupedBy(changes, one => one.parent as Key)].map(([parent, some]) => {
+    const names = [...new Set(some.map(one => history.nameOf(one.node)))]
+    const entry = some[0] as Entry
+    return {
+      entry,
+      at: entry.at,
+      text: `${history.nameOf(parent)} adopted the satellite${names.length > 1 ? 's' : ''} ${listed(names, 3)}`,
+    }
+  })
+}
+
+/** The reason of the scheduler for a planned outage. */
+function changesOf(history: History, { outages }: Incident): Clause[] {
+  return outages.slice(0, mostOutages).flatMap(({ from, services }): Clause[] => {
+    const names = services.map(one => one.name)
+    const entry = within(history.all('decision'), from - 600_000, from).findLast(
+      one => one.why && names.includes(one.subject ?? ''),
+    )
+    if (!entry?.why) return []
+    const text = entry.why
+      .replace(/^(\S+) is in standby$/, '$1 was put in standby')
+      .replace(/^(\S+) is shutting down$/, '$1 began to shut down')
+    // It precedes the saves that the same change has caused.
+    return [
+      {
+        entry,
+        at: entry.at - 100,
+        text: text === entry.why ? `the cluster ${entry.text.replace(/: (.*)/, ' ($1)')}` : text,
+      },
+    ]
+  })
+}
+
+function effectsOf({ history, services }: Account, incident: Incident): string[] {
+  const { outages } = incident
+  const longest = outages.toSorted((a, b) => b.until - b.from - (a.until - a.from))
+  if (outages.length === 0) {
+    const nodes = new Set(
+      adoptionsOf(history, incident).length > 0
+        ? within(history.all('parent'), incident.from, incident.until + 2000).map(one => one.node)
+        : [],
+    )
+    const stayed = services.flatMap(one => {
+      const [stay] = overlapping(
+        servingOf(one).filter(({ node }) => nodes.has(node)),
+        incident,
+      )
+      return stay && !one.isFenceDevice ? `${one.group ?? one.name} kept running on ${history.nameOf(stay.node)}` : []
+    })
+    if (services.length === 0) return []
+    return [stayed.length > 0 ? `${listed([...new Set(stayed)], 3)}, and no resource was down` : 'no resource was down']
+  }
+  if (outages.length <= mostOutages) return longest.map(one => outageText(history, one))
+  const [over, lasting] = [longest.filter(one => one.reached), longest.filter(one => !one.reached)]
+  const names = (some: readonly Outage[]): string => listed([...new Set(some.map(one => one.name))], 4)
+  const targets = listed([...new Set(over.map(one => history.nameOf(one.reached as Key)))].sort(), 4)
+  return [
+    ...over
+      .slice(0, 1)
+      .map(
+        one =>
+          `${names(over)} ${over.length > 1 ? 'were' : 'was'} down for up to ${lengthText(one.until - one.from)}, and then ran on ${targets}`,
+      ),
+    ...lasting.slice(0, 1).map(() => `${names(lasting)} had not started again when the traces end`),
+  ]
+}
+
+export function outageText({ nameOf }: History, outage: Outage): string {
+  const { left, reached, services } = outage
+  const name = services[0]?.group ? `group ${outage.name}` : outage.name
+  const state = services.every(one => one.role === 'promoted') ? 'had no promoted instance' : 'was down'
+  if (!reached) return `${name} ${state} for ${downText(outage)}, until the traces end`
+  const move = left === reached ? `restarted on ${nameOf(left)}` : `moved from ${nameOf(left)} to ${nameOf(reached)}`
+  return `${name} ${move} and ${state} for ${downText(outage)}`
+}

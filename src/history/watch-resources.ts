@@ -1,0 +1,186 @@
+import type { ControllerState } from '../../gen/cluster/controller.ts'
+import { lastAction, runs } from '../../gen/cluster/history-entries.ts'
+import type { Announced, Cluster, Ended, Planned, RemoteRan, Run } from '../../gen/cluster/messages.ts'
+import { type Ending, failed, type Job } from '../../gen/cluster/outcomes.ts'
+import type { Revised } from '../../gen/cluster/properties.ts'
+import type { Cib } from '../../gen/policy/cib.ts'
+import { isSatellite } from '../../gen/policy/unpack/nodes.ts'
+import type { NodeId } from '../core/machine.ts'
+import { codes, statuses, undegraded } from '../runtime/resources/agents/operation.ts'
+import { resultText } from '../runtime/resources/log-texts.ts'
+import { Decisions } from './decisions.ts'
+import type { Entry, Resource, Role } from './entries.ts'
+import { type Journal, type Step, stateOf, type Watcher } from './step.ts'
+import { firstOfRing } from './watch-fencing.ts'
+
+type Instance = Pick<Job, 'name' | 'number'>
+
+/** An instance on one node. */
+interface Placement extends Instance {
+  role?: Role
+  lastGood?: number
+  pending?: Entry<'action'> | undefined
+}
+
+/** The role while an action runs, and after its success. */
+const effects: Readonly<Record<string, readonly [during: Role | undefined, after: Role | undefined]>> = {
+  start: ['starting', 'started'],
+  stop: ['stopping', 'stopped'],
+  promote: [undefined, 'promoted'],
+  demote: ['started', 'started'],
+  migrate_to: [undefined, undefined],
+  migrate_from: ['starting', 'started'],
+  reload: [undefined, undefined],
+  'reload-agent': [undefined, undefined],
+}
+const rolesFound: Readonly<Record<number, Role>> = { 0: 'started', 7: 'stopped', 8: 'promoted' }
+
+/** Follows the CIB, the decisions, the actions and the roles. A node's own trace is the first source, and its reports to the ring the second. */
+export function watchResources(journal: Journal, found: (resource: Omit<Resource, 'recording'>) => void): Watcher {
+  const placements = new Map<NodeId, Map<string, Placement>>()
+  const decisions = new Decisions(journal)
+  const isFirst = firstOfRing()
+  const known = new WeakSet<object>()
+
+  function placementOf(node: NodeId, { name, number }: Instance): Placement {
+    const all = placements.get(node) ?? new Map<string, Placement>()
+    const key = `${name}:${number}`
+    const placement = all.get(key) ?? { name, number }
+    placements.set(node, all.set(key, placement))
+    return placement
+  }
+
+  function setRole(
+    step: Step,
+    node: NodeId,
+    of: Placement,
+    role: Role | undefined,
+    cause: Entry<'role'>['cause'],
+  ): void {
+    if (role === undefined || role === of.role) return
+    const isNews = of.role !== undefined || role !== 'stopped'
+    of.role = role
+    const [resource, instance] = [of.name, of.number]
+    if (isNews) journal.add(step, { kind: 'role', node: journal.keyOf(node), resource, instance, role, cause })
+  }
+
+  function addAction(step: Step, node: NodeId, { name, task }: Job, lastGood?: number): Entry<'action'> {
+    const subject = { node: journal.keyOf(node), resource: name, task, lastGood }
+    const reasons = task === 'monitor' ? [] : decisions.reasonsFor(name)
+    const progress = { until: step.time, result: 'pending', text: `${task} of ${name} has no recorded result` } as const
+    return journal.add(step, { kind: 'action', ...subject, reasons, ...progress })
+  }
+
+  function ended(step: Step, node: NodeId, job: Job, ending: Ending): void {
+    const isMonitor = job.task === 'monitor' || job.task === 'asyncmon'
+    if (ending.status === statuses.cancelled || !(isMonitor || Object.hasOwn(effects, job.task))) return
+    const placement = placementOf(node, job)
+    const code = undegraded(ending.code)
+    const isAbsent = job.task === 'monitor' && job.interval === 0 && code === codes.notInstalled
+    const isFailure = !isAbsent && failed(job, ending)
+    if (isMonitor && !isFailure) {
+      placement.lastGood = step.time
+      if (!placement.pending) setRole(step, node, placement, isAbsent ? 'stopped' : rolesFound[code], 'found')
+      return
+    }
+    const isOwn = !isMonitor && placement.pending?.task === job.task
+    const action =
+      (isOwn && placement.pending) || addAction(step, node, job, isMonitor ? placement.lastGood : undefined)
+    const text = resultText(job, ending) ?? `${job.task} of ${job.name} failed`
+    Object.assign(action, { until: step.time, result: isFailure ? 'failed' : 'done', text })
+    if (isOwn) placement.pending = undefined
+    if (isFailure) delete placement.lastGood
+    else placement.lastGood = step.time
+    if (!isFailure && job.task === 'start') decisions.carriedOut(job.name)
+    setRole(step, node, placement, isFailure ? 'failed' : effects[job.task]?.[1], 'action')
+  }
+
+  const resultKey = (node: NodeId, job: Job, ending: Ending): string => `${node} ${job.canonical} ${ending.canonical}`
+  /** The results that a node's own trace has shown, until the ring delivers them. */
+  const shown = new Map<string, string>()
+
+  function reported(step: Step, node: NodeId, job: Job, ending: Ending): void {
+    const key = resultKey(node, job, ending)
+    const isShown = shown.get(`${node} ${job.name} ${job.number} ${job.task}`) === key
+    const isRoutine = job.interval > 0 && !failed(job, ending)
+    if (!isRoutine && isFirst(key, step) && !isShown) ended(step, node, job, ending)
+  }
+
+  /** Takes the names from a CIB, and the roles that no result has shown. Those of the node `renewed` may have changed unseen. */
+  function survey(step: Step, { cib, hosts }: Cluster, renewed?: NodeId): void {
+    if (!known.has(cib.resources) || !known.has(cib.constraints)) for (const one of resourcesOf(cib)) found(one)
+    known.add(cib.resources).add(cib.constraints)
+    for (const [node, host] of hosts) {
+      const entry = cib.nodes.items[host]
+      if (!entry) continue
+      Object.assign(journal.machine(node), { name: entry.name }, isSatellite(entry) && { kind: 'satellite' })
+      if (!entry.peer || entry.peer.online <= 0) continue
+      for (const history of entry.peer.histories) {
+        const placement = placementOf(node, history)
+        if (placement.role !== undefined && node !== renewed) continue
+        const last = lastAction(history.outcomes)
+        const isPromoted = (last?.task === 'promote' && last.code === codes.ok) || last?.code === 8
+        if (last)
+          setRole(step, node, placement, runs(history.outcomes) ? rolesFound[isPromoted ? 8 : 0] : 'stopped', 'found')
+      }
+    }
+  }
+
+  return {
+    begin: step => {
+      for (const one of placements.get(step.node.self)?.values() ?? []) one.pending = undefined
+      const controller = stateOf<ControllerState>(step, 'Controller')
+      if (controller) survey(step, controller.replica.cluster, step.node.self)
+    },
+    signals: {
+      Run: (step, { job }: Run) => {
+        if (!Object.hasOwn(effects, job.task)) return
+        const placement = placementOf(step.node.self, job)
+        placement.pending = addAction(step, step.node.self, job)
+        setRole(step, step.node.self, placement, effects[job.task]?.[0], 'action')
+      },
+      Ended: (step, { job, ending }: Ended) => {
+        const { self } = step.node
+        // Most events are successes of recurring monitors, of which only the first is reported to the ring.
+        if (job.interval === 0 || failed(job, ending))
+          shown.set(`${self} ${job.name} ${job.number} ${job.task}`, resultKey(self, job, ending))
+        ended(step, self, job, ending)
+      },
+      RemoteRan: (step, { node, job, ending }: RemoteRan) => reported(step, node, job, ending),
+      Announced: (step, { word, from }: Announced) => {
+        if (word.kind === 'Ran') reported(step, from, word.job, word.ending)
+        if (word.kind !== 'FencingEnded' || !word.event.done || word.event.action === 'on') return
+        const { target, canonical } = word.event
+        if (!isFirst(canonical, step)) return
+        for (const one of placements.get(target)?.values() ?? []) setRole(step, target, one, 'stopped', 'fenced')
+      },
+      Planned: (step, plan: Planned) => {
+        if (!isFirst(plan.place.canonical, step)) return
+        survey(step, plan.cluster)
+        decisions.planned(step, plan)
+      },
+      Revised: (step, { revision, parent }: Revised) => {
+        if (revision.epoch > parent.epoch && isFirst(revision.canonical, step))
+          journal.add(step, { kind: 'cib', epoch: revision.epoch })
+      },
+    },
+  }
+}
+
+function resourcesOf({ resources: { items }, constraints }: Cib): Omit<Resource, 'recording'>[] {
+  const ticketed = new Set(constraints.items.flatMap(one => (one.kind === 'Needs' ? one._1.resource : [])))
+  return items.flatMap((one, id) => {
+    if (one.sort !== 'Primitive') return []
+    // A primitive is at most in a group that is in a clone.
+    const family = [id, one.parent, items[one.parent ?? -1]?.parent].flatMap(at => at ?? [])
+    const parentOf = (sort: string): string | undefined =>
+      family.map(at => items[at]).find(it => it?.sort === sort)?.name
+    return {
+      name: one.name,
+      group: parentOf('Group'),
+      isClone: parentOf('Clone') !== undefined,
+      isFenceDevice: one.class === 'stonith',
+      needsTicket: family.some(at => ticketed.has(at)),
+    }
+  })
+}

@@ -1,0 +1,95 @@
+import type { ControllerState } from '../../gen/cluster/controller.ts'
+import type { TicketsAre } from '../../gen/cluster/messages.ts'
+import type { WriteTicket } from '../../gen/ticket/messages.ts'
+import type { TicketConfig } from '../../gen/ticket/ticket.ts'
+import type { NodeId } from '../core/machine.ts'
+import type { Entry } from './entries.ts'
+import { configOf, type Journal, type Step, stateOf, type Watcher } from './step.ts'
+
+interface Member {
+  readonly heard: Map<NodeId, number>
+  readonly peers: readonly NodeId[]
+  lease?: Entry<'lease'> | undefined
+}
+
+/** A timer may fire this much before the end of the lease that was written. */
+const earlyMs = 500
+
+/** Follows the leases of ticket members, whose recording is named `ticket.NAME`, and the tickets in the CIB of a ring. */
+export function watchTickets(journal: Journal, recording: string): Watcher {
+  const members = new Map<NodeId, Member>()
+  const states = new Map<string, Entry<'ticket'>['state']>()
+  const expired = new Set<string>()
+  /** The nodes that have known of a grant since their start. */
+  const holders = new Set<NodeId>()
+  const ticket = ticketOf(recording)
+
+  function inCib(step: Step, tickets: TicketsAre['tickets']): void {
+    for (const name of new Set([...states.keys(), ...[...tickets].map(([one]) => one)])) {
+      const ended = expired.has(name) ? 'expired' : 'revoked'
+      const state = tickets.has(name) ? (tickets.get(name) ? 'standby' : 'granted') : ended
+      if (state !== states.get(name)) journal.add(step, { kind: 'ticket', ticket: name, state })
+      if (tickets.has(name)) states.set(name, state)
+      else states.delete(name)
+    }
+    expired.clear()
+    if (tickets.size > 0) holders.add(step.node.self)
+  }
+
+  function write(step: Step, { granted, validFor }: WriteTicket): void {
+    const { node, time, input } = step
+    const member = members.get(node.self)
+    if (!member) return
+    const { lease, peers, heard } = member
+    if (granted) {
+      // A manual ticket has no lease.
+      const times = { renewed: time, until: validFor > 0 ? time + validFor : Number.POSITIVE_INFINITY }
+      member.lease = Object.assign(lease ?? journal.add(step, { kind: 'lease', ticket, ...times }), times)
+    } else if (lease) {
+      lease.ending = input?.kind === 'timer' && time >= lease.until - earlyMs ? 'expired' : 'given up'
+      lease.until = time
+      const silent = peers.filter(one => (heard.get(one) ?? 0) < (lease.renewed + time) / 2)
+      const since = Math.max(lease.renewed, ...silent.map(one => heard.get(one) ?? 0))
+      if (silent.length > 0) lease.unheard = { members: silent.map(journal.keyOf), since }
+      member.lease = undefined
+    }
+  }
+
+  return {
+    begin: step => {
+      const { self } = step.node
+      holders.delete(self)
+      const controller = stateOf<ControllerState>(step, 'Controller')
+      if (controller?.phase === 'Acting') inCib(step, controller.replica.cluster.cib.tickets)
+      const config = configOf<TicketConfig>(step, 'Ticket') ?? configOf<TicketConfig>(step, 'ManualTicket')
+      if (!config) return
+      const all = [...config.sites, ...config.arbitrators]
+      for (const id of all) {
+        const name = config.addresses?.get(id) ?? `member ${id}`
+        Object.assign(journal.machine(id), { name, kind: config.sites.has(id) ? 'member' : 'arbitrator' })
+      }
+      const lease = members.get(self)?.lease
+      const peers = all.filter(one => one !== self)
+      members.set(self, { heard: new Map(), peers, lease: lease && lease.until > step.time ? lease : undefined })
+    },
+    received: ({ node, time }, from) => void members.get(node.self)?.heard.set(from, time),
+    signals: {
+      WriteTicket: write,
+      LeaseExpired: (_, signal: { readonly ticket: string }) => void expired.add(signal.ticket),
+      TicketsAre: (step, { tickets }: TicketsAre) => {
+        // A node that has just started knows of no grant until it meets the others.
+        const isNew = stateOf<ControllerState>(step, 'Controller')?.fresh && tickets.size === 0
+        if (!isNew || holders.has(step.node.self)) inCib(step, tickets)
+      },
+    },
+  }
+}
+
+export function ticketOf(recording: string): string {
+  const name = recording.replace(/^ticket\./, '').replace(/:\d+$/, '')
+  try {
+    return decodeURIComponent(name)
+  } catch {
+    return name
+  }
+}

@@ -1,0 +1,143 @@
+import { listed } from '../../core/lists.ts'
+import type { Entry, Machine, Period } from '../../history/entries.ts'
+import { type History, isOfTicket } from '../../history/history.ts'
+import { decisionToFence } from '../../history/incidents.ts'
+import { union, within, without } from '../../history/periods.ts'
+import { clockText, entryText, lengthText } from '../../history/words.ts'
+import { colourOf, inLanes, type LooseBar, linkTo } from './layout.ts'
+import type { Details, Look, Mark, Track } from './tracks.ts'
+import { type Standing, standingsOf } from './views.ts'
+
+/** The first lane has a machine's state, and the others what it was busy with. */
+export function machineTrack(history: History, machine: Machine): Track {
+  const { key, kind, id, recording } = machine
+  const colour = colourOf(history, key)
+  const traced = union(history.all('traced', key).map(({ at, until }) => ({ from: at, until })))
+  const absences = history.absencesOf(key)
+  const reported = without(history, union([...traced, ...absences])).map(period =>
+    bar(
+      period,
+      'reported',
+      'no trace, but heard',
+      'No trace of it covers this time, but its ring had signs of its life.',
+      colour,
+    ),
+  )
+  const states = [
+    ...standingsOf(history, key).map(one => standingBar(history, machine, one, colour)),
+    ...reported,
+    ...absences.flatMap(one => absenceBars(history, machine, one)),
+  ]
+  const calls = history.all('fence-call').filter(one => one.by === key)
+  const busy = [
+    ...calls.map(one =>
+      entryBar(
+        history,
+        one,
+        'fencing',
+        `${one.result === 'failed' ? 'fails to fence' : 'fences'} ${history.nameOf(one.node)}`,
+      ),
+    ),
+    ...history.all('stall', key).map(one => entryBar(history, one, 'delay', 'stalled')),
+    ...history.all('slow-save', key).map(one => entryBar(history, one, 'delay', 'slow disk: one save')),
+  ]
+  const marks = (kind: 'cib' | 'shutdown' | 'halt' | 'rejection' | 'fencing', sign: Mark['sign']): Mark[] =>
+    history.all(kind, key).map(one => ({ at: one.at, sign, details: detailsOf(history, one) }))
+  const site = history.rings.length > 1 ? history.siteOf(recording) : undefined
+  return {
+    section: isOfTicket(machine) ? 'Tickets' : site ? `Nodes of ${site}` : 'Nodes',
+    name: machine.name,
+    note: isOfTicket(machine) ? kind : `${kind} ${id}`.replace(machine.name, ''),
+    ...(isOfTicket(machine) ? { isMember: true } : { colour }),
+    bars: [...states.map(one => ({ ...one, lane: 0 })), ...inLanes(busy, 1)],
+    marks: [
+      ...marks('cib', 'change'),
+      ...marks('shutdown', 'stop'),
+      ...(['halt', 'rejection', 'fencing'] as const).flatMap(one => marks(one, 'failure')),
+    ],
+  }
+}
+
+function bar({ from, until }: Period, look: Look, label: string, text?: string, colour?: number): LooseBar {
+  const details = { title: label, ...(text !== undefined && { rows: [['Meaning', text] as const] }) }
+  return { from, until, look, label, details, ...(colour !== undefined && { colour }) }
+}
+
+function standingBar(history: History, machine: Machine, standing: Standing, colour: number): LooseBar {
+  const { ring, quorate, isGathering, parent } = standing
+  const step = linkTo(history, { by: machine.key, at: standing.from })
+  const made = (look: Look, label: string, title = label): LooseBar => ({
+    ...bar(standing, look, label, undefined, colour),
+    details: { title, step },
+  })
+  if (isOfTicket(machine)) return { ...made('up', 'running'), colour: -1 }
+  if (machine.kind === 'satellite')
+    return parent ? made('up', `parent ${history.nameOf(parent)}`) : made('changing', 'no parent')
+  if (!ring || isGathering) return made('changing', ring ? 'forming a new ring' : 'starting')
+  const names = listed(ring.members.map(history.nameOf), 6)
+  const members = ring.members.length > 1 || quorate ? `ring of ${names}` : 'alone'
+  return made(
+    quorate ? 'up' : 'inquorate',
+    quorate ? members : `no quorum, ${members}`,
+    `Ring ${ring.id} of ${names}, ${quorate ? 'with' : 'without'} quorum`,
+  )
+}
+
+/** A silent node is in an unknown state until it is fenced. */
+function absenceBars(history: History, { key }: Machine, absence: Period): LooseBar[] {
+  const { from, until } = absence
+  const life = within(history.all('traced', key), history.from, from).at(-1)
+  const next = within(history.all('traced', key), until - 5000, history.until)[0]
+  if (life?.isStopped && life.until > from - 5000)
+    return [bar(absence, 'stopped', 'stopped', 'The daemon had stopped cleanly.')]
+  if (from <= history.from && next?.isStart) return [bar(absence, 'stopped', 'not started')]
+  const fenced = within(history.all('fencing', key), from, until).find(one => one.isDone)
+  const call = within(history.all('fence-call', key), from - 600_000, fenced?.at ?? 0).findLast(
+    one => one.result === 'done',
+  )
+  const off = fenced && Math.max(from, Math.min(fenced.at, call && call.until > from - 2000 ? call.until : fenced.at))
+  const isMissed = fenced !== undefined || within(history.all('lost', key), from, until).length > 0
+  const unknown = isMissed
+    ? bar(
+        { from, until: off ?? until },
+        'unknown',
+        `silent since ${clockText(from)}`,
+        'Neither its trace nor its ring has a sign of its life.',
+      )
+    : bar(
+        absence,
+        'unknown',
+        'not recorded',
+        within(history.all('gap', key), from - 5000, until)[0]?.why ?? 'No trace covers this time.',
+      )
+  if (!fenced || off === undefined) return [unknown]
+  return [
+    unknown,
+    {
+      ...bar({ from: off, until }, 'off', `fenced by ${history.nameOf(fenced.executor)}`),
+      details: detailsOf(history, fenced),
+    },
+  ]
+}
+
+function entryBar(
+  history: History,
+  entry: Entry<'fence-call' | 'stall' | 'slow-save'>,
+  look: Look,
+  label: string,
+): LooseBar {
+  const { at, until } = entry
+  return { from: at, until, look, label: `${label}, ${lengthText(until - at)}`, details: detailsOf(history, entry) }
+}
+
+export function detailsOf(history: History, entry: Entry): Details {
+  const isFencing = entry.kind === 'fence-call' || entry.kind === 'fencing'
+  const decision = isFencing ? decisionToFence(history, entry.node, entry.at) : undefined
+  const reasons = entry.kind === 'action' ? entry.reasons : decision ? [decision.text] : []
+  const title = entryText(history, entry) ?? entry.kind
+  return {
+    title,
+    rows: reasons.map(text => ['Why', text.replace(/^decided/, 'The cluster decided')]),
+    step: linkTo(history, entry),
+  }
+}
