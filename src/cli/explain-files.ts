@@ -86,7 +86,7 @@ async function explain(
   const configurations: StatusText[] = []
   const cibs: string[] = []
   let isAllRead = true
-  let isPartial = false
+  let isPartial = traces?.verdicts.some(one => one.judgement !== 'accepted') ?? false
   // A post may have all three kinds in one file.
   for (const argument of files) {
     const { file, node } = logFileOf(argument)

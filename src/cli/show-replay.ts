@@ -80,7 +80,12 @@ export async function pageOf(
     verdicts.find(one => one.judgement === 'rejected') ?? verdicts.find(one => one.judgement === 'undetermined')
   const verdict = { judgement: worst?.judgement ?? 'accepted', text: verdictText(history, verdicts, worst) }
   const chart = { verdict, diagrams, tracks: tracksOf(account, rejectedOf(history, worst)) }
-  const lanes = lanesOf(title, diagnose([], {}, [], account), unread)
+  const { from } = chart.tracks
+  const cut =
+    from > history.from
+      ? [`The timeline is full, and begins at ${utcText(from)}: --until selects an earlier time.`]
+      : []
+  const lanes = lanesOf(title, diagnose([], {}, [], account), [...unread, ...cut])
   return lanesHtml({ ...lanes, chart }, viewerParts('lanes'))
 }
 

@@ -25,7 +25,8 @@ export class Decisions {
     const { work } = plan.transition
     if (work.cib.quorate) {
       const now = conditionsOf(work, this.#conditions)
-      for (const text of this.#conditions ? conditionLines(this.#conditions, now) : []) this.#add(step, text)
+      const lines = conditionLines(this.#conditions, now).filter(one => !/^nothing | is a fence device$/.test(one))
+      for (const text of lines) this.#add(step, text)
       this.#conditions = now
     }
     // Lines that begin so repeat a failed action.

@@ -85,7 +85,7 @@ interface Bodies {
   fencing: {
     readonly node: Key
     readonly executor: Key
-    readonly means: 'device' | 'watchdog' | 'operator'
+    means: 'device' | 'watchdog' | 'operator'
     readonly isDone: boolean
   }
   /** The ticket in the CIB of the recorder's ring. */

@@ -1,6 +1,6 @@
 import { groupedBy, listed } from '../core/lists.ts'
 import type { Entry, Key, Kind, Machine, Period, Recorded, Resource } from './entries.ts'
-import { union, within, without } from './periods.ts'
+import { latestAt, union, within, without } from './periods.ts'
 
 /** A member writes its grant to the CIB of its site within this time. */
 const grantMs = 5000
@@ -98,7 +98,7 @@ export class History implements Period {
 
   /** Whether the machine's own trace covers a moment. */
   isTraced(key: Key, at: number): boolean {
-    return (within(this.all('traced', key), Number.NEGATIVE_INFINITY, at).at(-1)?.until ?? -1) >= at
+    return (latestAt(this.all('traced', key), at)?.until ?? -1) >= at
   }
 
   #namesakes({ name }: Machine): number {

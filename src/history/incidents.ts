@@ -1,7 +1,7 @@
 import type { Entry, Key, Period } from './entries.ts'
 import type { History } from './history.ts'
 import { type Outage, outagesOf } from './outages.ts'
-import { overlapping, within } from './periods.ts'
+import { latestAt, overlapping, within } from './periods.ts'
 import { type Service, servicesOf } from './services.ts'
 
 export type Fault = Entry<'lost' | 'action' | 'lease' | 'ticket' | 'fencing' | 'stall' | 'slow-save' | 'halt'>
@@ -80,7 +80,7 @@ export function successorOf(history: History, { ticket, renewed, by }: Entry<'le
 }
 
 export function hasLeftCleanly(history: History, { node, since, at }: Entry<'lost'>): boolean {
-  const life = within(history.all('traced', node), history.from, since).at(-1)
+  const life = latestAt(history.all('traced', node), since)
   if (life?.isStopped && life.until <= at + slackMs) return true
   const asked = within(history.all('shutdown', node), Math.max(since - shutdownMs, life?.at ?? 0), at).length > 0
   return asked && within(history.all('fencing', node), since, at + longestLinkMs).length === 0

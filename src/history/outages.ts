@@ -1,7 +1,7 @@
 import { groupedBy } from '../core/lists.ts'
 import type { Entry, Key, Period } from './entries.ts'
 import type { History } from './history.ts'
-import { firstWhere, union, within, without } from './periods.ts'
+import { firstWhere, latestAt, union, within, without } from './periods.ts'
 import { type Service, type Stay, servingOf } from './services.ts'
 
 /** What the cluster was doing or waiting for. `new ring` follows a fencing that was quicker than the token's timeout. */
@@ -92,7 +92,7 @@ function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[
   const { from, until, left, reached, doubt, isOrderly } = gap
   const during = <E extends Entry>(entries: readonly E[]): E[] => within(entries, from, until)
   const fenced = during(history.all('fencing', left)).find(one => one.isDone)
-  const call = within(history.all('fence-call', left), 0, fenced?.at ?? 0).at(-1)
+  const call = latestAt(history.all('fence-call', left), fenced?.at ?? 0)
   const lost = isOrderly ? undefined : during(history.all('lost', left))[0]
   const grants = gap.services.some(one => one.needsTicket) || history.ringOf(left) !== history.ringOf(reached ?? left)
   const granted = during(history.all('ticket')).findLast(one => one.state === 'granted')

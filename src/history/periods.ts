@@ -39,6 +39,11 @@ export function within<E extends { readonly at: number }>(entries: readonly E[],
   )
 }
 
+/** The last of the sorted entries that begins no later than this. */
+export function latestAt<E extends { readonly at: number }>(entries: readonly E[], at: number): E | undefined {
+  return entries[firstWhere(entries, one => one.at > at) - 1]
+}
+
 /** Binary search for the index from which on the test holds. */
 export function firstWhere<T>(items: readonly T[], holds: (item: T) => boolean): number {
   let [low, high] = [0, items.length]

@@ -3,7 +3,7 @@ import type { Entry, Key } from './entries.ts'
 import type { History } from './history.ts'
 import { type Account, decisionToFence, type Incident, silentSince, successorOf } from './incidents.ts'
 import type { Outage } from './outages.ts'
-import { overlapping, within } from './periods.ts'
+import { latestAt, overlapping, within } from './periods.ts'
 import { servingOf } from './services.ts'
 import { clockText, downText, fencingText, lengthText } from './words.ts'
 
@@ -58,8 +58,7 @@ function lossesOf(history: History, incident: Incident): Clause[] {
   const fenced = new Set(faultsOf(incident, 'fencing').flatMap(one => (one.isDone ? one.node : [])))
   const ringAfter = ({ by, at }: Entry): readonly Key[] =>
     within(history.all('ring', by), at, history.until)[0]?.members ?? [by]
-  const hasQuorum = (key: Key, at: number): boolean =>
-    within(history.all('quorum', key), history.from, at + 2000).at(-1)?.quorate === true
+  const hasQuorum = (key: Key, at: number): boolean => latestAt(history.all('quorum', key), at + 2000)?.quorate === true
   const rank = (one: Entry<'lost'>): number =>
     1e6 * Number(!fenced.has(one.by)) + 1e3 * Number(hasQuorum(one.by, one.at)) + ringAfter(one).length
   const losses = faultsOf(incident, 'lost').sort((a, b) => rank(b) - rank(a))
@@ -71,7 +70,7 @@ function lossesOf(history: History, incident: Incident): Clause[] {
     if (within(history.all('fence-call', node), incident.from, since).length > 0) return 'fenced'
     if (history.all('halt', node).some(one => Math.abs(one.at - since) < 5000)) return 'halted'
     if (within(history.all('stall', node), since - 2000, at).length > 0) return 'stalled'
-    const life = within(history.all('traced', node), history.from, since).at(-1)
+    const life = latestAt(history.all('traced', node), since)
     return life && life.until > since + Math.min(2000, (at - since) / 2) ? 'cut' : 'silent'
   })
   const clause = (kind: 'cut' | 'silent' | 'stalled', text: (some: readonly Entry<'lost'>[]) => string): Clause[] => {
@@ -114,7 +113,7 @@ function lossesOf(history: History, incident: Incident): Clause[] {
   })
   // A whole site, or a single node, has no peer that could have lost it.
   const unseen = incident.outages.flatMap(({ left, from }): Clause[] => {
-    const entry = within(history.all('traced', left), history.from, from).at(-1)
+    const entry = latestAt(history.all('traced', left), from)
     const isSilent = entry && !victims.has(left) && !fenced.has(left) && silentSince(history, left, from + 2) === from
     return isSilent
       ? [{ entry, at: from, text: `${nameOf(left)} ${entry.isStopped ? 'was shut down' : 'fell silent'}` }]
@@ -236,7 +235,8 @@ function adoptionsOf(history: History, incident: Incident): Clause[] {
 
 /** The reason of the scheduler for a planned outage. */
 function changesOf(history: History, { outages }: Incident): Clause[] {
-  return outages.slice(0, mostOutages).flatMap(({ from, services }): Clause[] => {
+  return outages.slice(0, mostOutages).flatMap(({ from, services, isOrderly }): Clause[] => {
+    if (!isOrderly) return []
     const names = services.map(one => one.name)
     const entry = within(history.all('decision'), from - 600_000, from).findLast(
       one => one.why && names.includes(one.subject ?? ''),

@@ -1,10 +1,12 @@
 import type { FenceEvent } from '../../gen/cluster/fence-events.ts'
 import type { Shoot, Shot } from '../../gen/cluster/fencer.ts'
 import type { Announced, Obey } from '../../gen/cluster/messages.ts'
+import type { NodeId } from '../core/machine.ts'
 import type { Entry } from './entries.ts'
 import type { Journal, Step, Watcher } from './step.ts'
 
-const means = { ByDevice: 'device', ByWatchdog: 'watchdog', ByOperator: 'operator' } as const
+const sameMs = 30_000
+const meansOf = { ByDevice: 'device', ByWatchdog: 'watchdog', ByOperator: 'operator' } as const
 
 /** Every member delivers the same event. Returns a test that is true for the first of them. */
 export function firstOfRing(): (event: string, step: Step) => boolean {
@@ -26,10 +28,20 @@ export function watchFencing(journal: Journal): Watcher {
   const calls = new Map<string, Entry<'fence-call'>>()
   const isFirst = firstOfRing()
 
-  function ended(step: Step, event: FenceEvent): void {
-    if (event.action === 'on' || !isFirst(event.canonical, step)) return
-    const [node, executor] = [keyOf(event.target), keyOf(event.executor)]
-    journal.add(step, { kind: 'fencing', node, executor, means: means[event.means], isDone: event.done })
+  const latest = new Map<NodeId, Entry<'fencing'>>()
+
+  function ended(step: Step, target: NodeId, executor: NodeId, isDone: boolean): Entry<'fencing'> {
+    const [node, means] = [keyOf(target), 'device'] as const
+    const entry = journal.add(step, { kind: 'fencing', node, executor: keyOf(executor), means, isDone })
+    latest.set(target, entry)
+    return entry
+  }
+
+  /** The entry for the fencing history follows the result, and says how it was reached. An operator's confirmation has only this. */
+  function listed(step: Step, { target, executor, done, means }: FenceEvent): void {
+    const last = latest.get(target)
+    const isKnown = last && last.isDone === done && step.time - last.at < sameMs
+    if (isKnown || done) (isKnown ? last : ended(step, target, executor, done)).means = meansOf[means]
   }
 
   return {
@@ -50,8 +62,11 @@ export function watchFencing(journal: Journal): Watcher {
         const call = calls.get(`${self} ${node} ${device}`)
         if (call?.result === 'pending') Object.assign(call, { until: time, result: done ? 'done' : 'failed' })
       },
-      Announced: (step, { word }: Announced) => {
-        if (word.kind === 'FencingEnded') ended(step, word.event)
+      Announced: (step, { word, from }: Announced) => {
+        if (word.kind === 'Fenced' && isFirst(`${from} ${word.canonical}`, step))
+          ended(step, word.node, from, word.done)
+        if (word.kind === 'FencingEnded' && word.event.action !== 'on' && isFirst(word.canonical, step))
+          listed(step, word.event)
       },
       Obey: (step, { order, from }: Obey) => {
         if (order.kind === 'Retire' && isFirst(`shutdown ${from}`, step))

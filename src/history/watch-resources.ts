@@ -1,9 +1,9 @@
 import type { ControllerState } from '../../gen/cluster/controller.ts'
 import { lastAction, runs } from '../../gen/cluster/history-entries.ts'
-import type { Announced, Cluster, Ended, Planned, RemoteRan, Run } from '../../gen/cluster/messages.ts'
+import type { Announced, Cluster, Ended, Obey, Planned, RemoteRan, Run } from '../../gen/cluster/messages.ts'
 import { type Ending, failed, type Job } from '../../gen/cluster/outcomes.ts'
 import type { Revised } from '../../gen/cluster/properties.ts'
-import type { Cib } from '../../gen/policy/cib.ts'
+import type { Cib, History } from '../../gen/policy/cib.ts'
 import { isSatellite } from '../../gen/policy/unpack/nodes.ts'
 import type { NodeId } from '../core/machine.ts'
 import { codes, statuses, undegraded } from '../runtime/resources/agents/operation.ts'
@@ -106,6 +106,11 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
     if (!isRoutine && isFirst(key, step) && !isShown) ended(step, node, job, ending)
   }
 
+  function fenced(step: Step, node: NodeId, event: string): void {
+    if (isFirst(event, step))
+      for (const one of placements.get(node)?.values() ?? []) setRole(step, node, one, 'stopped', 'fenced')
+  }
+
   /** Takes the names from a CIB, and the roles that no result has shown. Those of the node `renewed` may have changed unseen. */
   function survey(step: Step, { cib, hosts }: Cluster, renewed?: NodeId): void {
     if (!known.has(cib.resources) || !known.has(cib.constraints)) for (const one of resourcesOf(cib)) found(one)
@@ -117,11 +122,7 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
       if (!entry.peer || entry.peer.online <= 0) continue
       for (const history of entry.peer.histories) {
         const placement = placementOf(node, history)
-        if (placement.role !== undefined && node !== renewed) continue
-        const last = lastAction(history.outcomes)
-        const isPromoted = (last?.task === 'promote' && last.code === codes.ok) || last?.code === 8
-        if (last)
-          setRole(step, node, placement, runs(history.outcomes) ? rolesFound[isPromoted ? 8 : 0] : 'stopped', 'found')
+        if (placement.role === undefined || node === renewed) setRole(step, node, placement, roleIn(history), 'found')
       }
     }
   }
@@ -149,10 +150,10 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
       RemoteRan: (step, { node, job, ending }: RemoteRan) => reported(step, node, job, ending),
       Announced: (step, { word, from }: Announced) => {
         if (word.kind === 'Ran') reported(step, from, word.job, word.ending)
-        if (word.kind !== 'FencingEnded' || !word.event.done || word.event.action === 'on') return
-        const { target, canonical } = word.event
-        if (!isFirst(canonical, step)) return
-        for (const one of placements.get(target)?.values() ?? []) setRole(step, target, one, 'stopped', 'fenced')
+        if (word.kind === 'Fenced' && word.done) fenced(step, word.node, `${from} ${word.canonical}`)
+      },
+      Obey: (step, { order }: Obey) => {
+        if (order.kind === 'ConfirmFenced') fenced(step, order.node, order.canonical)
       },
       Planned: (step, plan: Planned) => {
         if (!isFirst(plan.place.canonical, step)) return
@@ -165,6 +166,13 @@ export function watchResources(journal: Journal, found: (resource: Omit<Resource
       },
     },
   }
+}
+
+function roleIn({ outcomes }: History): Role | undefined {
+  const last = lastAction(outcomes)
+  if (!last) return undefined
+  const isPromoted = (last.task === 'promote' && last.code === codes.ok) || rolesFound[last.code] === 'promoted'
+  return runs(outcomes) ? (isPromoted ? 'promoted' : 'started') : 'stopped'
 }
 
 function resourcesOf({ resources: { items }, constraints }: Cib): Omit<Resource, 'recording'>[] {

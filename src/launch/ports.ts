@@ -21,6 +21,13 @@ export async function reservePort(addresses: readonly string[], wanted: number):
   throw new Error('no free UDP port was found on loopback')
 }
 
+/** Linux answers on all of 127.0.0.0/8, whereas macOS and the BSDs have only 127.0.0.1. */
+export async function hasAddress(address: string): Promise<boolean> {
+  const { error, close } = await bind(address, 0)
+  await close()
+  return error !== 'EADDRNOTAVAIL'
+}
+
 interface Binding {
   readonly error?: string
   readonly close: () => Promise<void>

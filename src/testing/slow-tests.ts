@@ -68,6 +68,7 @@ export const slowTests: readonly string[] = [
   'src/explore/world/kills.test.ts',
   'src/formats/input/archive.test.ts',
   'src/formats/totem/packet.test.ts',
+  'src/history/history.test.ts',
   'src/lang/ambiguity.test.ts',
   'src/lang/check.test.ts',
   'src/lang/parse.test.ts',

@@ -41,12 +41,12 @@ const cib = (
 ${more}</resources><constraints/>${sections}</configuration></cib>`
 
 /** Nodes that run a resource, with agents that take 30 ms, or 300 to stop, and devices that always work. */
-export function resources(fencing = true, more = '', sections = ''): Setup {
+export function resources(fencing = true, { more = '', sections = '', names = [] as readonly string[] } = {}): Setup {
   const running = new Map<NodeId, Set<string>>()
   return {
     stackOf: () => ({ name: 'CorosyncController', machines: controllerMachines }),
     configs: nodes => {
-      const members = nodes.map(id => ({ id, name: `node-${id}` }))
+      const members = nodes.map(id => ({ id, name: names[id - 1] ?? `node-${id}` }))
       const { cluster, diagnostics } = clusterOf(cib(fencing, more, sections), 'cib.xml', members)
       if (!cluster) throw new Error(diagnostics[0]?.message)
       return { Controller: { initial: cluster } }

@@ -14,8 +14,9 @@ export interface Simulated {
   readonly resources: number
   readonly ms: number
   readonly acts: RunPlan['acts']
-  /** Changes each line of a trace. */
-  readonly edit?: (line: string) => string
+  /** The default is node-1, node-2 and so on. */
+  readonly names?: readonly string[]
+  readonly fencing?: boolean
 }
 
 const segmentMs = 600_000
@@ -27,7 +28,7 @@ const primitive = (_: unknown, i: number): string => `<primitive id="r${i}" clas
 /** Simulates a cluster with corosync's default timeouts. The store of node N is FOLDER/N/node. */
 export async function simulateStores(
   folder: string,
-  { nodes, resources: count, ms, acts, edit = line => line }: Simulated,
+  { nodes, resources: count, ms, acts, names = [], fencing = true }: Simulated,
 ): Promise<void> {
   const { program } = await loadDaemonSpecs()
   if (!program) throw new Error('the specs have errors')
@@ -42,7 +43,7 @@ export async function simulateStores(
     let due = 0
     const append = (line: string): void => {
       const segment = segments.get(node)
-      if (segment) segment.text += `${edit(line)}\n`
+      if (segment) segment.text += `${line}\n`
     }
     const admits: NonNullable<Ports['store']>['admits'] = (time, header) => {
       if (time < due) return true
@@ -56,7 +57,8 @@ export async function simulateStores(
   }
   const ids = Array.from({ length: nodes }, (_, i) => i + 1)
   simulateRun(await linkMachines(program), {
-    setup: () => resources(true, Array.from({ length: count }, primitive).join(''), sticky),
+    setup: () =>
+      resources(fencing, { more: Array.from({ length: count }, primitive).join(''), sections: sticky, names }),
     nodes,
     seed: 1,
     acts: [...boots(0, ...ids), ...acts, { at: ms, kind: 'heal' }],

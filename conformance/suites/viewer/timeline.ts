@@ -6,7 +6,7 @@ import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { Check, Page } from './browser.ts'
 import { simulateStores } from './simulated.ts'
 
-const markup = '<img id=hostile src=x onerror=window.hostile=1>'
+const markup = 'z<img/id=hostile/src=x/onerror=window.hostile=1>'
 /** An expression for the document of the sequence diagram. */
 export const diagram = `document.querySelector('iframe').contentDocument`
 
@@ -22,7 +22,7 @@ export async function timelinePages(folder: string): Promise<Record<'failovers' 
     resources: 2,
     ms: 120_000,
     acts,
-    edit: line => line.replaceAll('"name":"node-3"', `"name":"${markup}"`),
+    names: ['node-1', 'node-2', markup],
   })
   cpSync(path.join(packageRoot(), 'traces/pair-split.rejected.jsonl'), path.join(folder, 'rejected.jsonl'))
   const show = (input: string, page: string): string => {
@@ -90,7 +90,7 @@ export const timelineScenarios: readonly Scenario[] = [
       check('a name is text', (await page.text('#names')).includes(markup), true)
       check(
         'and does nothing',
-        await page.evaluate('window.hostile === undefined && !document.getElementById("hostile")'),
+        await page.evaluate('window.hostile === undefined && !document.querySelector("img")'),
         true,
       )
     },
@@ -155,7 +155,7 @@ export const timelineScenarios: readonly Scenario[] = [
         return lines.length > 0 && lines.every(bottom => bottom <= end.bottom)
       })()`
       check('the line of the dead node ends', await page.evaluate(ended), true)
-      check('markup does nothing', await page.evaluate(`!${diagram}.getElementById('hostile')`), true)
+      check('markup does nothing', await page.evaluate(`!${diagram}.querySelector('img')`), true)
     },
   },
   {

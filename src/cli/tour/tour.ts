@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { shellWord } from '../../core/shell.ts'
 import { ink } from '../../explore-runner/explore-models.ts'
+import { hasAddress } from '../../launch/ports.ts'
 import { compileBriefly } from '../../policy/compile-briefly.ts'
 import { Excerpt } from '../../report/excerpt.ts'
 import { loadSpecs, shippedFolder } from '../../spec-loader/load.ts'
@@ -31,6 +32,13 @@ export async function run(options: { readonly json?: boolean }): Promise<number>
   )
   const parts = [await exploreTourModels(specs.program, print)]
   print(`     ${parts[0]?.told}`)
+  if (!(await hasAddress('127.0.0.2'))) {
+    const skipped =
+      'The other two parts were skipped: their clusters need all of 127.0.0.0/8 on loopback, as Linux has.'
+    const result = options.json ? JSON.stringify({ version: 1, parts, skipped }, null, 2) : `\n${skipped}`
+    process.stdout.write(`${result}\n`)
+    return exitCodeOf(parts)
+  }
   print('\n2/3  Running two sites on this machine: three nodes with resources and satellites, and a single node.')
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-'))
   const began = performance.now()

@@ -1,6 +1,6 @@
 import type { Entry } from '../../history/entries.ts'
 import { type Account, type Incident, isGrave, latestOf } from '../../history/incidents.ts'
-import { within } from '../../history/periods.ts'
+import { latestAt, within } from '../../history/periods.ts'
 import { outageText, summaryOf } from '../../history/summary.ts'
 import { clockText, downText, isoText, phasesText } from '../../history/words.ts'
 import { describe } from '../facts/describe.ts'
@@ -166,8 +166,8 @@ function adviceOf({ history }: Account, incident: Incident): string[] {
   return incident.faults.flatMap(fault => {
     if (fault.kind === 'lease')
       return `Check the member ${history.nameOf(fault.by)} and its network to the other members.`
-    const life = fault.kind === 'lost' && within(history.all('traced', fault.node), history.from, fault.since).at(-1)
-    const isSilent = life && life.until <= fault.since + skew && fault === incident.faults[0]
+    const life = fault.kind === 'lost' && latestAt(history.all('traced', fault.node), fault.since)
+    const isSilent = life && life.until < Math.min(fault.at, fault.since + skew) && fault === incident.faults[0]
     return isSilent
       ? `The trace of ${history.nameOf(fault.node)} ends without a stop, as after a power loss, a crash or a kill. Read its journal, and the event log of its management controller or hypervisor.`
       : []

@@ -189,7 +189,8 @@ function healthLines(
   const isDoubtful = error || isPartial || outages.length > 0 || shown.some(isOff)
   const isWell = !isDoubtful && (state.length > 0 || answers.some(isReported))
   const isLogged = timeline.some(({ program }) => !/^(?:status|configuration)$/.test(program))
-  const where = isPartial ? 'the files that were read' : isLogged ? 'these logs' : 'this output'
+  const sources = timeline.some(({ told }) => told.file.startsWith('trace of ')) ? 'these records' : 'these logs'
+  const where = isPartial ? 'the files that were read' : isLogged ? sources : 'this output'
   const verdict = `${isWell ? 'Muster recognises nothing wrong with the cluster' : 'No incident of the cluster was recognised'} in ${where}.`
   const stops = answers.filter(({ fact }) => /shutdown|^stopped|^node-lost/.test(fact?.kind ?? ''))
   const harmless = [...[...stops, ...answers.filter(one => !isReported(one))].slice(0, 1), ...shown]

@@ -40,7 +40,8 @@ export function drawRow({ top, height, track }: Row, frame: Frame, selected: Bar
     Math.min(frame.width + 2, frame.x(until)),
   ]
   const marks = track.marks.filter(one => one.at >= frame.from && one.at <= frame.until)
-  const positions = marks.map(one => frame.x(one.at)).sort((a, b) => a - b)
+  const positionsIn = (lane: number): number[] =>
+    marks.flatMap(one => ((one.lane ?? 0) === lane ? frame.x(one.at) : [])).sort((a, b) => a - b)
   for (const bar of visible) {
     const [left, right] = edgesOf(bar)
     if (right - left < 1 && (bar.look === 'phase' || !isFree(`${bar.lane} ${bar.look} ${Math.round(left)}`))) continue
@@ -50,7 +51,7 @@ export function drawRow({ top, height, track }: Row, frame: Frame, selected: Bar
         ? { left, width, top: 0, height: height - 1 }
         : { left, width, top: padding + bar.lane * laneHeight }
     const element = placed(coloured(make('div', `bar ${bar.look}`), bar.colour), box)
-    if (bar.look !== 'outage') element.append(...labelOf(bar, left, right, bar.lane === 0 ? positions : []))
+    if (bar.look !== 'outage' && width >= 30) element.append(...labelOf(bar, left, right, positionsIn(bar.lane)))
     add(element, bar)
   }
   // The length stands beside its outage, where it covers no phase and no other length.
@@ -75,23 +76,24 @@ export function drawRow({ top, height, track }: Row, frame: Frame, selected: Bar
   for (const mark of marks.toSorted((a, b) => Number(b.sign === 'failure') - Number(a.sign === 'failure'))) {
     const x = frame.x(mark.at)
     if (mark === selected || isFree(`mark ${mark.sign === 'stop'} ${Math.round(x / 8)}`))
-      add(placed(make('div', `mark ${mark.sign}`, glyphs[mark.sign]), { left: x, top: padding }), mark)
+      add(
+        placed(make('div', `mark ${mark.sign}`, glyphs[mark.sign]), {
+          left: x,
+          top: padding + (mark.lane ?? 0) * laneHeight,
+        }),
+        mark,
+      )
   }
   return row
 }
 
 /** A label takes the widest stretch of its bar that has no mark. It is cut at a word, or left out, if it does not fit. */
-function labelOf({ label }: Bar, left: number, right: number, marks: readonly number[]): HTMLElement[] {
-  if (right - left < 30) return []
+function labelOf({ label, brief }: Bar, left: number, right: number, marks: readonly number[]): HTMLElement[] {
   const near = marks.filter(x => x > left - 8 && x < right + 8)
   const stretches = [left - 5, ...near].map((x, i) => ({ from: x + 11, room: (near[i] ?? right + 6) - x - 20 }))
   const { from, room } = stretches.reduce((a, b) => (b.room > a.room ? b : a))
-  const shorter = [
-    label,
-    label.replace(/^(?!ring of)(.*?), .*/, '$1'),
-    label.replace(/ (?:since|by) .*| [\d.]+ m?s$/, ''),
-    label.replace(/^(?!no )(\S+?)[ ,].*/, '$1'),
-  ]
+  const cuts = [/, .*/, / (?:since|by) .*| [\d.]+ m?s$/, /[ ,].*/].map(end => label.replace(end, ''))
+  const shorter = [label, ...(brief === undefined ? cuts : [brief])]
   const text = shorter.find(one => one.length > 2 && widthOf(one) <= room)
   return text ? [placed(make('span', '', text), { left: from - left })] : []
 }

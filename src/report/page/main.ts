@@ -106,7 +106,8 @@ function draw(): void {
     .attr('class', 'ticks')
     .attr('transform', 'translate(0,21)')
     .call(axis.tickSize(4))
-  by('clock').textContent = data.clock === 'UTC' ? `${new Date(frame.from).toJSON()?.slice(0, 10)} UTC` : data.clock
+  by('clock').textContent =
+    data.clock === 'UTC' ? `${new Date(Math.max(frame.from, data.from)).toJSON()?.slice(0, 10)} UTC` : data.clock
   const shown = data.incidents[incident]
   const { flags = [], lines = [], height = 0 } = shown ? drawFlags(shown, frame) : {}
   placed(by('flags'), { height: Math.max(height, by('flags').clientHeight) }).replaceChildren(...flags)

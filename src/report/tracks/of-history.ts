@@ -20,8 +20,34 @@ export interface Rejected {
 }
 
 const mostIncidents = 500
+const mostItems = 30_000
 
+/** A page has room for a limited number of bars and marks, so `from` may be later than the beginning of the history. */
 export function tracksOf(account: Account, rejected: Rejected | undefined): Tracks {
+  const all = allTracksOf(account, rejected)
+  const ends = all.tracks.flatMap(({ bars, marks }) => [...bars.map(one => one.until), ...marks.map(one => one.at)])
+  const from = ends.sort((a, b) => b - a)[mostItems]
+  if (from === undefined || !all.cluster) return all
+  const late = <S extends Period>(spans: readonly S[]): S[] => spans.filter(one => one.until >= from)
+  const tracks = all.tracks.map(one => ({
+    ...one,
+    bars: late(one.bars),
+    marks: one.marks.filter(({ at }) => at >= from),
+  }))
+  const resources = all.cluster.resources.map(one => ({ ...one, stays: late(one.stays) }))
+  const incidents = late(all.incidents)
+  const opening = Math.max(incidents.indexOf(all.incidents[all.opening] as Shown), Math.min(0, incidents.length - 1))
+  return {
+    ...all,
+    from,
+    tracks,
+    incidents,
+    opening,
+    cluster: { ...all.cluster, views: late(all.cluster.views), resources },
+  }
+}
+
+function allTracksOf(account: Account, rejected: Rejected | undefined): Tracks {
   const { history } = account
   const nodes = history.machines.filter(one => !isOfTicket(one))
   const tracks = [...nodes.map(one => machineTrack(history, one)), ...ticketTracks(history), ...resourceTracks(account)]

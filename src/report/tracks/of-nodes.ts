@@ -1,8 +1,8 @@
 import { listed } from '../../core/lists.ts'
-import type { Entry, Machine, Period } from '../../history/entries.ts'
+import type { Entry, Kind, Machine, Period } from '../../history/entries.ts'
 import { type History, isOfTicket } from '../../history/history.ts'
 import { decisionToFence } from '../../history/incidents.ts'
-import { union, within, without } from '../../history/periods.ts'
+import { latestAt, union, within, without } from '../../history/periods.ts'
 import { clockText, entryText, lengthText } from '../../history/words.ts'
 import { colourOf, inLanes, type LooseBar, linkTo } from './layout.ts'
 import type { Details, Look, Mark, Track } from './tracks.ts'
@@ -30,6 +30,7 @@ export function machineTrack(history: History, machine: Machine): Track {
   ]
   const calls = history.all('fence-call').filter(one => one.by === key)
   const busy = [
+    ...['standby', 'maintenance'].flatMap(name => settingBars(history, machine, name)),
     ...calls.map(one =>
       entryBar(
         history,
@@ -41,8 +42,12 @@ export function machineTrack(history: History, machine: Machine): Track {
     ...history.all('stall', key).map(one => entryBar(history, one, 'delay', 'stalled')),
     ...history.all('slow-save', key).map(one => entryBar(history, one, 'delay', 'slow disk: one save')),
   ]
-  const marks = (kind: 'cib' | 'shutdown' | 'halt' | 'rejection' | 'fencing', sign: Mark['sign']): Mark[] =>
-    history.all(kind, key).map(one => ({ at: one.at, sign, details: detailsOf(history, one) }))
+  const markOf = (entry: Entry, sign: Mark['sign']): Mark => ({
+    at: entry.at,
+    sign,
+    details: detailsOf(history, entry),
+  })
+  const marks = (kind: Kind, sign: Mark['sign']): Mark[] => history.all(kind, key).map(one => markOf(one, sign))
   const site = history.rings.length > 1 ? history.siteOf(recording) : undefined
   return {
     section: isOfTicket(machine) ? 'Tickets' : site ? `Nodes of ${site}` : 'Nodes',
@@ -53,7 +58,8 @@ export function machineTrack(history: History, machine: Machine): Track {
     marks: [
       ...marks('cib', 'change'),
       ...marks('shutdown', 'stop'),
-      ...(['halt', 'rejection', 'fencing'] as const).flatMap(one => marks(one, 'failure')),
+      ...(['halt', 'rejection'] as const).flatMap(one => marks(one, 'failure')),
+      ...history.all('fencing', key).flatMap(one => (one.isDone ? [] : markOf(one, 'failure'))),
     ],
   }
 }
@@ -76,17 +82,15 @@ function standingBar(history: History, machine: Machine, standing: Standing, col
   if (!ring || isGathering) return made('changing', ring ? 'forming a new ring' : 'starting')
   const names = listed(ring.members.map(history.nameOf), 6)
   const members = ring.members.length > 1 || quorate ? `ring of ${names}` : 'alone'
-  return made(
-    quorate ? 'up' : 'inquorate',
-    quorate ? members : `no quorum, ${members}`,
-    `Ring ${ring.id} of ${names}, ${quorate ? 'with' : 'without'} quorum`,
-  )
+  const title = `Ring ${ring.id} of ${names}, ${quorate ? 'with' : 'without'} quorum`
+  if (!quorate) return { ...made('inquorate', `no quorum, ${members}`, title), brief: 'no quorum' }
+  return { ...made('up', members, title), brief: `${ring.members.length} in the ring` }
 }
 
 /** A silent node is in an unknown state until it is fenced. */
 function absenceBars(history: History, { key }: Machine, absence: Period): LooseBar[] {
   const { from, until } = absence
-  const life = within(history.all('traced', key), history.from, from).at(-1)
+  const life = latestAt(history.all('traced', key), from)
   const next = within(history.all('traced', key), until - 5000, history.until)[0]
   if (life?.isStopped && life.until > from - 5000)
     return [bar(absence, 'stopped', 'stopped', 'The daemon had stopped cleanly.')]
@@ -118,6 +122,18 @@ function absenceBars(history: History, { key }: Machine, absence: Period): Loose
       details: detailsOf(history, fenced),
     },
   ]
+}
+
+function settingBars(history: History, { name, recording }: Machine, setting: string): LooseBar[] {
+  const changes = history
+    .all('decision')
+    .filter(one => one.text.startsWith(`${setting} of ${name} is `) && history.ringOf(one.by) === recording)
+  return changes.flatMap((entry, i) => {
+    const period = { from: entry.at, until: changes[i + 1]?.at ?? history.until }
+    return entry.text.endsWith(' on')
+      ? { ...bar(period, 'setting', `in ${setting}`), details: detailsOf(history, entry) }
+      : []
+  })
 }
 
 function entryBar(

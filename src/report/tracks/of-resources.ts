@@ -3,7 +3,7 @@ import type { Entry } from '../../history/entries.ts'
 import type { History } from '../../history/history.ts'
 import type { Account } from '../../history/incidents.ts'
 import type { Outage } from '../../history/outages.ts'
-import { within } from '../../history/periods.ts'
+import { firstWhere } from '../../history/periods.ts'
 import type { Service, Stay } from '../../history/services.ts'
 import { outageText } from '../../history/summary.ts'
 import { downText, lengthText, phasesText } from '../../history/words.ts'
@@ -11,6 +11,7 @@ import { colourOf, inLanes, type LooseBar, lanesIn, linkTo } from './layout.ts'
 import { detailsOf } from './of-nodes.ts'
 import type { Bar, Look, Mark, Track } from './tracks.ts'
 
+const mostSearched = 100
 const meanings = {
   detection: 'The cluster had not yet noticed the fault, or was still forming a ring without the node.',
   stop: 'The resource was being stopped on its node.',
@@ -43,7 +44,12 @@ export function resourceTracks({ history, services, outages }: Account): Track[]
       down: readonly Outage[],
     ): Track => {
       const bars = inLanes(stays.map(one => stayBar(history, one, done)))
-      const marks = done.map(one => actionMark(history, one))
+      const ofNodes = groupedBy(bars, one => one.colour)
+      const laneOf = ({ node, until }: Entry<'action'>): number => {
+        const own = ofNodes.get(colourOf(history, node)) ?? []
+        return own[firstWhere(own, one => one.from > until) - 1]?.lane ?? 0
+      }
+      const marks = done.map(one => ({ ...actionMark(history, one), lane: laneOf(one) }))
       return {
         section,
         name,
@@ -127,7 +133,8 @@ function stayBar(
 ): LooseBar {
   const name = history.nameOf(node)
   const label = isUnknown ? `unknown, was on ${name}` : role === 'started' ? `on ${name}` : `${role} on ${name}`
-  const cause = within(actions, history.from, from).findLast(one => one.node === node)
+  const later = firstWhere(actions, one => one.at > from)
+  const cause = actions.slice(Math.max(0, later - mostSearched), later).findLast(one => one.node === node)
   const { title, ...rest } = cause && !isUnknown ? detailsOf(history, cause) : { title: undefined, rows: [] }
   const rows = [...(title ? [['Action', title] as const] : []), ...(rest.rows ?? [])]
   return {

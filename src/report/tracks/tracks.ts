@@ -32,11 +32,13 @@ export interface Track {
 /** Each has a pattern or an outline of its own, so that colour is never the only sign. */
 export type Look =
   | ('up' | 'promoted' | 'changing' | 'failed' | 'inquorate' | 'reported' | 'unknown' | 'off' | 'stopped')
-  | ('fencing' | 'delay' | 'outage' | 'phase')
+  | ('fencing' | 'delay' | 'setting' | 'outage' | 'phase')
 
 export interface Bar extends Span {
   readonly look: Look
   readonly label: string
+  /** It stands in for a label that does not fit. Without it, the label is cut at a word. */
+  readonly brief?: string
   readonly colour?: number
   /** Bars that overlap lie in different lanes of their track. An outage shades all of them. */
   readonly lane: number
@@ -45,6 +47,8 @@ export interface Bar extends Span {
 
 export interface Mark {
   readonly at: number
+  /** The default is the first. */
+  readonly lane?: number
   readonly sign: 'start' | 'stop' | 'failure' | 'change' | 'event'
   readonly details: Details
 }

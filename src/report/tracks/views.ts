@@ -1,7 +1,7 @@
 import type { Entry, Key, Period } from '../../history/entries.ts'
 import type { History } from '../../history/history.ts'
 import { hasLeftCleanly } from '../../history/incidents.ts'
-import { within } from '../../history/periods.ts'
+import { latestAt, within } from '../../history/periods.ts'
 
 /** A period of a node's trace in which its ring, its quorum and its parent do not change. */
 export interface Standing extends Period {
@@ -23,7 +23,7 @@ export function standingsOf(history: History, key: Key): Standing[] {
     (a, b) => a.at - b.at,
   )
   return history.all('traced', key).flatMap(({ at, until }) => {
-    const parent = within(history.all('parent', key), history.from, at).at(-1)?.parent
+    const parent = latestAt(history.all('parent', key), at)?.parent
     const all: Standing[] = [
       { from: at, until, ring: undefined, quorate: false, isGathering: false, parent, lost: new Map() },
     ]

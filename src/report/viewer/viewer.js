@@ -1,3 +1,4 @@
+// biome-ignore-all lint/correctness/noUnusedVariables lint/style/useConst: viewer-controls.js follows in the same script
 // Draws the story that stands in the page as a diagram of space and time. Only what can be seen is drawn, so that thousands
 // of steps scroll as smoothly as ten.
 const story = JSON.parse(document.getElementById('story').textContent)
@@ -19,8 +20,8 @@ const phases = [
 const kinds = [...new Set(story.steps.flatMap(step => (step.takes ? [kindOf(step.takes.name)] : [])))].sort()
 const shown = { nodes: new Set(story.nodes.map((_, i) => i)), kinds: new Set(kinds) }
 let rows = []
-const chosen = -1
-const query = ''
+let chosen = -1
+let query = ''
 
 /** By node, the pictures it had and from which step on. */
 const histories = story.nodes.map((_, node) => [
