@@ -36,7 +36,8 @@ export function summaryOf(account: Account, incident: Incident): Summary {
   ]
   const explained = all.some(({ entry }) => !/^(?:stall|slow-save|parent)$/.test(entry.kind))
   const causes = [...(explained ? [] : changesOf(history, incident)), ...all].sort((a, b) => a.at - b.at)
-  const distinct = [...groupedBy(causes, one => one.text).values()].flatMap(([first]) => first ?? [])
+  const once = [...groupedBy(causes, one => one.text).values()].flatMap(([first]) => first ?? [])
+  const distinct = once.filter(({ entry }) => once.length <= mostEvents || !/^(?:stall|slow-save)$/.test(entry.kind))
   const events = distinct.length > mostEvents ? [...distinct.slice(0, mostEvents - 1), ...distinct.slice(-1)] : distinct
   const effects = effectsOf(account, incident)
   const told = events.map(one => one.text)

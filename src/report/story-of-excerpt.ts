@@ -106,7 +106,11 @@ export function storyOfExcerpt(kept: readonly Excerpted[], setting: Setting): St
   }
   markBefore(Number.POSITIVE_INFINITY)
   const start = nodes.map(id => {
-    const up = kept.find(one => one.step.node.self === id)?.step.input?.kind !== 'start'
+    // A node may be heard before its first recorded start, if the restarted process has replaced the earlier trace.
+    const first = kept.find(
+      ({ step: { node, input } }) => node.self === id || (input?.kind === 'message' && input.from === id),
+    )
+    const up = first?.step.input?.kind !== 'start'
     return { up, phase: '', fields: {} }
   })
   return { title, nodes, steps, start, ...(setting.nameOf && { names: nodes.map(nameOf) }) }

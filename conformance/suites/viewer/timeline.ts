@@ -146,7 +146,7 @@ export const timelineScenarios: readonly Scenario[] = [
       check('its step, with the name of the spec', String(step).includes('emits RunAgent(start of web)'), true)
       check('overlapping labels', await page.evaluate(overlapsOf('#picture text', diagram)), 0)
       await page.press('/')
-      await page.type('is lost')
+      await page.type('falls silent')
       await page.press('Enter')
       check('a lost message', await page.evaluate(`${diagram}.querySelectorAll('.arrow.lost').length > 0`), true)
       const ended = `(() => {
