@@ -38,17 +38,18 @@ export async function benchTimeline(line: (what: string, value: string) => void)
 async function drawingTime(file: string): Promise<string> {
   const browser = await (await import('../../conformance/suites/viewer/browser.ts')).openBrowser(executablePath)
   const painted = 'new Promise(done => requestAnimationFrame(() => setTimeout(() => done(performance.now()))))'
-  const times: number[] = []
+  const [times, cpu] = [[] as number[], [] as number[]]
   let position = ''
   try {
     for (let round = 0; round < 3; round++) {
       const page = await browser.open(`file://${file}`, 'light')
       times.push(Number(await page.evaluate(painted)))
+      cpu.push(await page.cpuSeconds())
       position = await page.text('#position')
       await page.close()
     }
   } finally {
     await browser.close()
   }
-  return `${(median(times) / 1000).toFixed(2)} s, on ${position}`
+  return `${(median(times) / 1000).toFixed(2)} s, ${median(cpu).toFixed(2)} CPU s of its main thread, on ${position}`
 }

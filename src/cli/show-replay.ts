@@ -113,7 +113,11 @@ function rejectedOf(history: History, verdict: Verdict | undefined): Rejected | 
   if (verdict?.judgement !== 'rejected') return undefined
   const { node, time, why } = verdict.rejection
   const by = history.machines.find(one => one.recording === verdict.recording && one.id === node)?.key
-  return { at: time, by, text: `a step${by ? ` of ${history.nameOf(by)}` : ''} was rejected: ${why.slice(0, 400)}` }
+  return {
+    at: time,
+    by,
+    text: `a step${by ? ` of ${history.nameOf(by)}` : ''} was rejected: ${why.length > 200 ? `${why.slice(0, 200)}…` : why}`,
+  }
 }
 
 /** With `names`, nodes and signals are named as the operator and the specs know them. */

@@ -40,10 +40,9 @@ export class History implements Period {
     this.from = this.all('traced')[0]?.at ?? 0
     const ends = [...this.all('traced').map(one => one.until), this.entries.at(-1)?.at ?? 0]
     this.until = ends.reduce((a, b) => Math.max(a, b), this.from)
-    for (const { by, at, ticket } of this.all('lease')) {
-      const grants = within(this.all('ticket'), at - grantMs / 5, at + grantMs)
-      const grant = grants.find(one => one.ticket === ticket && one.state === 'granted')
-      if (grant) this.#ringOf.set(by, this.machine(grant.by).recording)
+    for (const { by, at, ticket, state } of this.all('ticket')) {
+      const lease = within(this.all('lease'), at - grantMs, at).findLast(one => one.ticket === ticket)
+      if (lease && state === 'granted') this.#ringOf.set(lease.by, this.machine(by).recording)
     }
   }
 
@@ -116,5 +115,5 @@ export function subjectOf(entry: Entry): Key {
 }
 
 function isNamed({ name, id }: Machine): boolean {
-  return name !== `node ${id}`
+  return !name.endsWith(` ${id}`)
 }

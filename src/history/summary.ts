@@ -81,7 +81,7 @@ function lossesOf(history: History, incident: Incident): Clause[] {
       ? [
           {
             entry,
-            at: entry.since,
+            at: kind === 'silent' ? (silentSince(history, entry.node, entry.at) ?? entry.since) : entry.since,
             text: `${listed(
               some.map(one => nameOf(one.node)),
               4,
@@ -229,7 +229,7 @@ function adoptionsOf(history: History, incident: Incident): Clause[] {
     return {
       entry,
       at: entry.at,
-      text: `${history.nameOf(parent)} adopted the satellite${names.length > 1 ? 's' : ''} ${listed(names, 3)}`,
+      text: `${history.nameOf(parent)} adopted the satellite${names.length > 1 ? 's' : ''} ${listed(names, 3).replaceAll('satellite ', '')}`,
     }
   })
 }

@@ -52,8 +52,17 @@ export function watchMembers(journal: Journal): Watcher {
     view.quorate = quorate
   }
 
+  /** Only a satellite that runs resources has a name, in the CIB. */
+  function markSatellite(id: NodeId): void {
+    const machine = journal.machine(id)
+    Object.assign(machine, {
+      kind: 'satellite',
+      name: machine.name === `node ${id}` ? `satellite ${id}` : machine.name,
+    })
+  }
+
   function setParent(step: Step, satellite: NodeId, parent: NodeId | undefined): void {
-    journal.machine(satellite).kind = 'satellite'
+    markSatellite(satellite)
     if (parents.get(satellite) === parent) return
     parents.set(satellite, parent)
     journal.add(step, { kind: 'parent', node: keyOf(satellite), parent: parent === undefined ? parent : keyOf(parent) })
@@ -76,7 +85,7 @@ export function watchMembers(journal: Journal): Watcher {
     begin: step => {
       const { self } = step.node
       const satellite = stateOf<SatelliteState>(step, 'Satellite')
-      if (satellite) journal.machine(self).kind = 'satellite'
+      if (satellite) markSatellite(self)
       if (satellite?.parent && step.input?.kind !== 'start') setParent(step, self, satellite.parent)
       const evs = stateOf<EvsState>(step, 'Evs')
       if (!evs) return

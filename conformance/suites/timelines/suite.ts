@@ -83,7 +83,18 @@ export async function compare(name: string, folder: string): Promise<Result> {
   }
   const explained = await command([process.execPath, mainProgram, 'explain', stores])
   checkSentence('explain', /^What: .*/m.exec(explained.output)?.[0] ?? explained.output)
-  const shown = await command([process.execPath, mainProgram, 'show', stores, '--report', `html=${file}`])
+  // The title of the page must not give the scene away.
+  const shown = await command([
+    'env',
+    '-C',
+    folder,
+    process.execPath,
+    mainProgram,
+    'show',
+    'stores',
+    '--report',
+    `html=${file}`,
+  ])
   expect(`show succeeds: ${shown.output}`, shown.ok)
   if (!shown.ok) return result
   const browser = await (await import('../viewer/browser.ts')).openBrowser(executablePath)

@@ -18,6 +18,8 @@ export interface Page {
   readonly clickAt: (selector: string, share: number) => Promise<void>
   readonly drag: (selector: string, from: number, to: number) => Promise<void>
   readonly wheel: (selector: string, pixels: number) => Promise<void>
+  /** The processor time of the page's main thread since it began to load. */
+  readonly cpuSeconds: () => Promise<number>
   readonly until: (expression: string) => Promise<unknown>
   /** Returns the selected step, from the page's URL. */
   readonly chosen: () => Promise<string>
@@ -53,6 +55,8 @@ export async function openBrowser(executablePath: string): Promise<{
         const { x = 0, y = 0, width = 0 } = (await page.locator(selector).first().boundingBox()) ?? {}
         return [x + share * width, y + 8]
       }
+      const session = await page.context().newCDPSession(page)
+      await session.send('Performance.enable', { timeDomain: 'threadTicks' })
       await page.goto(url)
       return {
         errors,
@@ -82,6 +86,9 @@ export async function openBrowser(executablePath: string): Promise<{
           await page.mouse.wheel(0, pixels)
           await page.keyboard.up('Control')
         },
+        cpuSeconds: async () =>
+          (await session.send('Performance.getMetrics')).metrics.find(one => one.name === 'TaskDuration')?.value ??
+          Number.NaN,
         until: async expression => {
           // The page's policy forbids the `eval` with which playwright would wait.
           if (!(await until(() => page.evaluate(expression), 30_000, 50))) errors.push(`never true: ${expression}`)

@@ -8,7 +8,7 @@ import { openBrowser } from './browser.ts'
 import { executablePath } from './chromium.ts'
 
 const output = execFileSync(process.execPath, [mainProgram, 'tour', '--json'], { stdio: ['ignore', 'pipe', 'inherit'] })
-const { page: file } = JSON.parse(String(output)) as { readonly page: string }
+const { page: file } = JSON.parse(output) as { readonly page: string }
 const browser = await openBrowser(executablePath)
 try {
   const page = await browser.open(`file://${file}`, 'light')

@@ -38,7 +38,7 @@ const zooming = zoom<HTMLElement, unknown>()
     visible = { from, until }
     draw()
   })
-  .on('end', () => affected.checked && layOut())
+  .on('end', layOut)
 
 function frameOf(): Frame {
   const { from, until } = visible
@@ -78,7 +78,7 @@ function layOut(): void {
     .toLowerCase()
     .split(/[\s,]+/)
     .filter(Boolean)
-  rows = rowsOf(data.tracks, { words, opened, changing: affected.checked ? visible : undefined })
+  rows = rowsOf(data.tracks, { words, opened, visible, isBrief: affected.checked })
   const toggle = (track: Track): void => {
     if (!opened.delete(track)) opened.add(track)
     layOut()
@@ -235,8 +235,7 @@ affected.checked = isCrowded && incident >= 0
 by('few').hidden = !isCrowded
 by('stepper').hidden = data.incidents.length === 0
 select(plot).call(zooming).on('dblclick.zoom', null)
-show(all)
-layOut()
 if (incident >= 0) openIncident(incident)
-else choose(undefined, undefined)
+else show(all)
+choose(undefined, undefined)
 plot.focus({ preventScroll: true })

@@ -14,8 +14,10 @@ export interface Row {
 export interface Choice {
   readonly words: readonly string[]
   readonly opened: ReadonlySet<Track>
-  /** Resources are listed only if they change within it. */
-  readonly changing: Span | undefined
+  /** A track has only the lanes that it needs in this time. */
+  readonly visible: Span
+  /** Resources are listed only if they change in that time. */
+  readonly isBrief: boolean
 }
 
 export const laneHeight = 22
@@ -23,7 +25,7 @@ export const padding = 4
 const headingHeight = 20
 
 /** Lays out the tracks that the filters leave. A member that matches the filter brings its group along. */
-export function rowsOf(tracks: readonly Track[], { words, opened, changing }: Choice): Row[] {
+export function rowsOf(tracks: readonly Track[], { words, opened, visible, isBrief }: Choice): Row[] {
   const families: Track[][] = []
   for (const track of tracks) if (!(track.isMember && families.at(-1)?.push(track))) families.push([track])
   const matches = ({ name }: Track): boolean => words.some(word => name.toLowerCase().includes(word))
@@ -38,12 +40,13 @@ export function rowsOf(tracks: readonly Track[], { words, opened, changing }: Ch
     const isHidden =
       words.length > 0
         ? ![head, ...members].some(matches)
-        : changing && /^(?:Resources|Fence)/.test(section) && !changesIn(head, changing)
+        : isBrief && /^(?:Resources|Fence)/.test(section) && !changesIn(head, visible)
     if (isHidden) continue
     if (rows.at(-1)?.section !== section) add({ section, height: headingHeight })
     const isOpen = opened.has(head)
     for (const track of [head, ...members.filter(one => isOpen || matches(one))]) {
-      const lanes = track.bars.reduce((count, one) => Math.max(count, one.lane + 1), 1)
+      const shown = track.bars.filter(one => one.until >= visible.from && one.from <= visible.until)
+      const lanes = shown.reduce((count, one) => Math.max(count, one.lane + 1), 1)
       add({
         section,
         track,
