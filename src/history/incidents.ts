@@ -44,7 +44,13 @@ export function accountOf(history: History): Account {
     last.outages.push(...outages)
   }
   // What was stopped in order and never started again, as at the shutdown of a cluster, is not down by accident.
-  const real = incidents.filter(one => one.faults.length > 0 || one.outages.some(it => it.reached || !it.isOrderly))
+  const real = incidents.flatMap(one => {
+    if (one.faults.length > 0) return one
+    const own = one.outages.filter(it => it.reached || !it.isOrderly)
+    return own[0]
+      ? { ...one, from: own[0].from, until: own.reduce((last, it) => Math.max(last, it.until), 0), outages: own }
+      : []
+  })
   const kept = new Set(real.flatMap(one => one.outages))
   return {
     history,

@@ -7,7 +7,10 @@ import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { openBrowser } from './browser.ts'
 import { executablePath } from './chromium.ts'
 
-const output = execFileSync(process.execPath, [mainProgram, 'tour', '--json'], { stdio: ['ignore', 'pipe', 'inherit'] })
+const output = execFileSync(process.execPath, [mainProgram, 'tour', '--json'], {
+  stdio: ['ignore', 'pipe', 'inherit'],
+  encoding: 'utf8',
+})
 const { page: file } = JSON.parse(output) as { readonly page: string }
 const browser = await openBrowser(executablePath)
 try {

@@ -91,7 +91,8 @@ function layOut(): void {
 function draw(): void {
   const frame = frameOf()
   const length = frame.until - frame.from
-  const format = (date: Date): string => timeText(+date).slice(0, length < 8000 ? 12 : length < 900_000 ? 8 : 5)
+  const format = (date: Date): string =>
+    timeText(+date).slice(0, ticks.some(one => +one % 1000 !== 0) ? 12 : length < 900_000 ? 8 : 5)
   const scale = scaleUtc([frame.from, frame.until], [0, frame.width])
   const ticks = scale
     .ticks(Math.max(2, frame.width / 150))

@@ -94,8 +94,9 @@ function staysOfGroup(members: readonly Service[]): Stay[] {
       if (begins) active.add(stay)
       else active.delete(stay)
       const until = edges[i + 1]?.at ?? at
+      if (until === at) continue
       wasWhole &&= active.size > 0
-      if (until === at || active.size === 0) continue
+      if (active.size === 0) continue
       const now = [...active]
       const isWhole =
         now.length >= members.length && now.every(one => one.role === 'started' || one.role === 'promoted')
