@@ -37,7 +37,7 @@ export interface Period {
 interface Bodies {
   /** The recorder's trace covers this period without a gap. */
   traced: { until: number; readonly isStart: boolean; isStopped: boolean }
-  /** The recorder's ring had the node as a member or satellite, and had signs of its life. */
+  /** The recorder's ring had the node as a member or satellite, and heard it. */
   contact: { readonly node: Key; until: number }
   /** `isFound`: the trace begins in this state. */
   ring: { readonly id: string; readonly members: readonly Key[]; readonly isFound?: true }
@@ -95,7 +95,7 @@ interface Bodies {
     readonly ticket: string
     renewed: number
     until: number
-    ending?: 'expired' | 'given up'
+    ending?: 'expired' | 'relinquished'
     /** The members that sent nothing in the second half of the last lease, and the last message of any of them. */
     unheard?: { readonly members: readonly Key[]; readonly since: number }
   }

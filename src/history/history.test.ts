@@ -18,6 +18,14 @@ afterAll(() => rmSync(folder, { recursive: true }))
 const runs = {
   crash: { ms: 640_000, acts: [{ at: 620_000, kind: 'crash', node: 2 }] },
   split: { ms: 60_000, fencing: false, acts: [{ at: 30_000, kind: 'split', groups: [[1], [2, 3]] }] },
+  twice: {
+    ms: 70_000,
+    acts: [
+      { at: 30_000, kind: 'split', groups: [[1], [2], [3]] },
+      { at: 40_000, kind: 'heal' },
+      { at: 55_000, kind: 'crash', node: 3 },
+    ],
+  },
   idle: { ms: 40_000, acts: [] },
 }
 beforeAll(async () => {
@@ -56,6 +64,12 @@ test.each([
   expect(from).toBeLessThanOrEqual(620_000)
   expect(phases.map(one => one.name)).toEqual(['detection', 'fencing', 'start'])
   expect([phases[0].from, phases[2].until]).toEqual([from, until])
+})
+
+test('a loss that has ended is not the cause of a later fencing', async () => {
+  const sentences = sentencesOf(await accountOf(['twice']))
+  expect(sentences.map(one => one.includes('fenced node-3'))).toEqual([false, true])
+  expect(sentences[0]).not.toMatch(/(node-\d).* cut off from \1/)
 })
 
 test('each partition has a status of its own', async () => {

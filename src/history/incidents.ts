@@ -96,7 +96,9 @@ function periodOf(history: History, fault: Fault): Period {
   const { at } = fault
   switch (fault.kind) {
     case 'lost': {
-      const fenced = within(history.all('fencing', fault.node), fault.since, at + longestLinkMs)[0]
+      const contacts = within(history.all('contact', fault.node), at, at + longestLinkMs)
+      const back = contacts.find(one => one.by === fault.by)?.at ?? at + longestLinkMs
+      const fenced = within(history.all('fencing', fault.node), fault.since, back)[0]
       return { from: fault.since, until: Math.max(at, fenced?.at ?? at) }
     }
     case 'fencing':
@@ -122,7 +124,7 @@ function fencingBegan(history: History, { node, at }: Entry<'fencing'>): number 
   return Math.max(at - longestLinkMs, decisionToFence(history, node, at)?.at ?? call?.at ?? at)
 }
 
-/** When a machine gave its last sign of life, if it was silent at this time. */
+/** When a machine was last heard or recorded, if it was silent at this time. */
 export function silentSince(history: History, node: Key, at: number): number | undefined {
   return overlapping(history.absencesOf(node), { from: at - 1, until: at + 1 })[0]?.from
 }

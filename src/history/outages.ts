@@ -125,4 +125,4 @@ function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[
   return phases
 }
 
-const longestPlanMs = 10_000
+const longestPlanMs = 3000

@@ -7,7 +7,7 @@ import { overlapping, union, within, without } from './periods.ts'
 export interface Stay extends Period {
   readonly node: Key
   readonly role: Exclude<Role, 'stopped'>
-  /** The node gave no sign of life, so `role` is only the last one known. */
+  /** The node was silent, so `role` is only the last one known. */
   readonly isUnknown: boolean
   /** The instance did not outlive that silence: it was fenced, found stopped, or started elsewhere. */
   readonly isLost: boolean

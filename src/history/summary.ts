@@ -64,7 +64,12 @@ function lossesOf(history: History, incident: Incident): Clause[] {
     1e6 * Number(!fenced.has(one.by)) + 1e3 * Number(hasQuorum(one.by, one.at)) + ringAfter(one).length
   const losses = faultsOf(incident, 'lost').sort((a, b) => rank(b) - rank(a))
   const victims = new Map<Key, Entry<'lost'>>()
-  for (const one of losses) if (!victims.has(one.by) && !victims.has(one.node)) victims.set(one.node, one)
+  const witnesses = new Set<Key>()
+  for (const one of losses) {
+    if (victims.has(one.by) || victims.has(one.node) || witnesses.has(one.node)) continue
+    victims.set(one.node, one)
+    witnesses.add(one.by)
+  }
   const kinds = groupedBy(victims.values(), ({ node, since, at }) => {
     // The silence of a node whose fencing has begun needs no mention.
     if ((decisionToFence(history, node, at)?.at ?? at) < since) return 'fenced'

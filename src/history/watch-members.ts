@@ -20,7 +20,7 @@ interface View {
 
 type OfSatellite = { readonly satellite: NodeId }
 
-/** Follows rings, quorum and the parents of satellites, and when each machine last gave a sign of life. */
+/** Follows rings, quorum and the parents of satellites, and when each machine was last heard. */
 export function watchMembers(journal: Journal): Watcher {
   const { keyOf } = journal
   const views = new Map<NodeId, View>()

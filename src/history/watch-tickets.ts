@@ -46,7 +46,7 @@ export function watchTickets(journal: Journal, recording: string): Watcher {
       const times = { renewed: time, until: validFor > 0 ? time + validFor : Number.POSITIVE_INFINITY }
       member.lease = Object.assign(lease ?? journal.add(step, { kind: 'lease', ticket, ...times }), times)
     } else if (lease) {
-      lease.ending = input?.kind === 'timer' && time >= lease.until - earlyMs ? 'expired' : 'given up'
+      lease.ending = input?.kind === 'timer' && time >= lease.until - earlyMs ? 'expired' : 'relinquished'
       lease.until = time
       const silent = peers.filter(one => (heard.get(one) ?? 0) < (lease.renewed + time) / 2)
       const since = Math.max(lease.renewed, ...silent.map(one => heard.get(one) ?? 0))

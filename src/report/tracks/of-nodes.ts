@@ -19,7 +19,7 @@ export function machineTrack(history: History, machine: Machine): Track {
       period,
       'reported',
       'no trace, but heard',
-      'No trace of it covers this time, but its ring had signs of its life.',
+      'No trace of it covers this time, but its ring received messages from it.',
       colour,
     ),
   )
@@ -106,7 +106,7 @@ function absenceBars(history: History, { key }: Machine, absence: Period): Loose
         { from, until: off ?? until },
         'unknown',
         `silent since ${clockText(from)}`,
-        'Neither its trace nor its ring has a sign of its life.',
+        'It recorded no step, and its ring received nothing from it.',
       )
     : bar(
         absence,
