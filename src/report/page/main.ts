@@ -21,6 +21,7 @@ const isCrowded = resources.length > 12
 const opened = new Set<Track>(isCrowded ? [] : resources)
 let incident = data.opening
 let visible: Span = all
+let laidOut: Span | undefined
 let rows: readonly Row[] = []
 let selected: Item | undefined
 let cursor: number | undefined
@@ -38,7 +39,8 @@ const zooming = zoom<HTMLElement, unknown>()
     visible = { from, until }
     draw()
   })
-  .on('end', layOut)
+  // A click ends a gesture too, and must find its element still there.
+  .on('end', () => visible !== laidOut && layOut())
 
 function frameOf(): Frame {
   const { from, until } = visible
@@ -74,6 +76,7 @@ function panBy(share: number): void {
 }
 
 function layOut(): void {
+  laidOut = visible
   const words = filter.value
     .toLowerCase()
     .split(/[\s,]+/)
@@ -208,7 +211,7 @@ addEventListener('keydown', event => {
 const buttons = { previous: keys.p, next: keys.n, in: keys.w, out: keys.s, whole: keys[0], diagram: openSteps }
 for (const [id, act] of Object.entries(buttons)) document.getElementById(id)?.addEventListener('click', () => act?.())
 plot.addEventListener('click', event => {
-  const item = itemAt(event.target)
+  const item = itemAt(document.elementFromPoint(event.clientX, event.clientY) ?? plot)
   choose(item, item && 'at' in item.of ? item.of.at : pointedAt(event, visible))
 })
 plot.addEventListener('wheel', event => {
