@@ -30,6 +30,7 @@ import { mpi } from './mpi/suite.ts'
 import { oracle } from './oracle/suite.ts'
 import { missingData } from './outside-data.ts'
 import { pacemakerOutputs } from './pacemaker-outputs/suite.ts'
+import { drawnFaults } from './planted/drawn-suite.ts'
 import { planted } from './planted/suite.ts'
 import { policyRandom } from './policy/random-suite.ts'
 import { policy } from './policy/suite.ts'
@@ -60,6 +61,8 @@ import { survival } from './survival/suite.ts'
 import { tlaReferences } from './tla/references.ts'
 import { tla } from './tla/suite.ts'
 import { recordTraces, traces } from './traces/suite.ts'
+import { correctRuns } from './verdicts/correct-runs.ts'
+import { faultyRuns } from './verdicts/faulty-runs.ts'
 import { viewer } from './viewer/suite.ts'
 import { wire } from './wire/suite.ts'
 
@@ -109,6 +112,8 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   simulation,
   'simulation-gate': simulationGate,
   'simulation-mutants': simulationMutants,
+  verdicts: correctRuns,
+  'verdicts-mutants': faultyRuns,
   'policy-random': policyRandom,
   'policy-tables': policyTables,
   'cib-texts': cibTexts,
@@ -127,6 +132,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   listeners: listenersLive,
   runtime,
   planted,
+  'planted-drawn': drawnFaults,
 }
 
 /** These suites run daemons and measure time, so they run one at a time. All others only compute. */
@@ -154,12 +160,14 @@ const daemons = [
   'corosync-ipc',
   'listeners',
   'planted',
+  'planted-drawn',
 ]
 
 /** These suites need a machine image or take long, and run only when they are named. */
 const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
+  ...['verdicts-mutants', 'planted-drawn'],
 ]
 
 export interface Options {

@@ -1,4 +1,4 @@
-import { compactVersion, formatVersion } from './format.ts'
+import { compactVersion, formatVersion, observationsVersion } from './format.ts'
 import { fileCalls } from './observations.ts'
 import { type JsonPath, show } from './values.ts'
 
@@ -109,6 +109,9 @@ const header = object({
   config: fields,
   'model?': text,
   'observed?': oneOf(true),
+  'observes?': oneOf(observationsVersion),
+  'clock?': object({ id: text, zero: ms }),
+  'file?': text,
   'gap?': text,
   'clockStep?': ms,
   'saves?': oneOf('beforeSends', 'awaited'),
@@ -155,7 +158,19 @@ const seen = listOf(
       standard: oneOf('ocf', 'lsb', 'systemd', 'stonith'),
       action: text,
       'subject?': text,
+      'time?': time,
+      'limit?': ms,
+      'configured?': object({ deviations: listOf(text), 'delay?': listOf(count), 'timeout?': count }),
     }),
+    survivors: object({ kind: text, process: count, count }),
+    ticket: object({
+      kind: text,
+      ticket: text,
+      state: oneOf('granted', 'standby', 'revoked', 'unchanged'),
+      'lease?': json => (json === null ? undefined : ms(json)),
+    }),
+    deliveries: object({ kind: text, count, checksum: count }),
+    file: object({ kind: text, text }),
     exit: object({ kind: text, process: count, code: json => (json === null ? undefined : count(json)) }),
   }),
 )

@@ -13,6 +13,8 @@ export interface Recheck {
   /** These two last until the operator clears them. Each counts segments, and describes the latest. */
   readonly rejected?: { readonly count: number; readonly time: number; readonly evidence: string } | undefined
   readonly undetermined?: { readonly count: number; readonly time: number; readonly why: string } | undefined
+  /** What the latest acceptance leaves out. */
+  readonly unchecked?: readonly string[]
   /** The last segment that was checked, and its size then. */
   readonly cursor?: { readonly segment: string; readonly bytes: number }
   /** The last segment that was not accepted. No later check replays it. */
@@ -43,12 +45,13 @@ export function parseRecheck(text: string): Recheck {
   const isTime = (time: unknown): boolean => typeof time === 'number' && Math.abs(time) < 8e15
   try {
     const found: Recheck = JSON.parse(text)
-    const { latest = 'accepted', until = 0, rejected, undetermined, cursor, barrier = '' } = found
+    const { latest = 'accepted', until = 0, rejected, undetermined, cursor, barrier = '', unchecked = [] } = found
     const isValid =
       verdicts.includes(latest) &&
       isTime(until) &&
+      Array.isArray(unchecked) &&
       [rejected, undetermined].every(one => one === undefined || (isTime(one.time) && Number.isInteger(one.count))) &&
-      [barrier, cursor === undefined ? '' : cursor.segment].every(one => typeof one === 'string')
+      [barrier, cursor === undefined ? '' : cursor.segment, ...unchecked].every(one => typeof one === 'string')
     return isValid ? found : {}
   } catch {
     return {}

@@ -8,12 +8,16 @@ import type { Observation } from './observations.ts'
 import { encodeSnapshot } from './snapshot.ts'
 
 export interface HeaderOptions {
+  /** What a daemon knows of its surroundings. */
+  readonly origin?: Origin | undefined
   /** How often the node was started before. */
   readonly incarnation: number
   readonly model?: string
   readonly observed?: boolean
   readonly saves?: SaveOrder
 }
+
+export type Origin = Pick<Header, 'observes' | 'clock' | 'file'>
 
 export interface RecordOptions extends HeaderOptions {
   /** Also record the changed fields, so that a mismatch can name the assignment. This adds about half to the size. */
@@ -91,6 +95,7 @@ export function headerOf(node: Node, options: HeaderOptions): Header {
     config: encodeConfig(node),
     ...(options.model !== undefined && { model: options.model }),
     ...(options.observed && { observed: true }),
+    ...options.origin,
     ...(options.saves && { saves: options.saves }),
   }
 }

@@ -2,7 +2,7 @@ import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { Node, Stack } from '../../../src/core/stack.ts'
 import { rec } from '../../../src/core/value.ts'
 
-function isMember({ name, machines }: Stack): boolean {
+export function isMember({ name, machines }: Stack): boolean {
   return (
     ['Tickets', 'TicketMember', 'ManualMember'].includes(name) &&
     ['Ticket', 'ManualTicket'].includes(machines[0]?.name ?? '')

@@ -1,8 +1,9 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { NodeStep } from '../../../src/core/stack.ts'
-import { inWholeSeconds } from '../booth/traces.ts'
+import { inWholeSeconds, isMember } from '../booth/traces.ts'
 import { hashOf, inFlightMs, Link, type Traffic } from './link.ts'
-import { isBuffered, isNextStart, type Stretch } from './stretch.ts'
+import type { Follower } from './selection.ts'
+import { isBuffered, isFloating, isNextStart, type Stretch } from './stretch.ts'
 
 /**
  * How a pass treats a receipt whose send may be unrecorded.
@@ -21,6 +22,7 @@ export interface CausalityOptions {
   /** The latest stretch of each node. */
   readonly stretches: ReadonlyMap<NodeId, Stretch>
   readonly isOrdered: (from: Stretch, to: NodeId) => boolean
+  readonly onArrival?: Follower['arrived']
 }
 
 /** Matches receipts with sends. Where a message would arrive before it was sent, the receiver's clock is put forward. */
@@ -90,15 +92,11 @@ export class Causality {
     }
     const isWhole = sender.phase === 'running' && (this.#hasWholePast(sender) || link.isEstablished)
     const rounded = inWholeSeconds(receiver.node, message)
-    const sentAt = link.receive(
-      rounded ? hashOf(rounded) : hash,
-      receiver.time + receiver.offset,
-      receiver.time,
-      isWhole,
-    )
-    if (sentAt !== undefined && (link.isMatched || (isWhole && this.#options.mode !== 'aligning'))) {
-      receiver.offset = Math.max(receiver.offset, sentAt - receiver.time)
+    const sent = link.receive(rounded ? hashOf(rounded) : hash, receiver.time + receiver.offset, receiver.time, isWhole)
+    if (sent && (link.isMatched || (isWhole && this.#options.mode !== 'aligning'))) {
+      receiver.offset = Math.max(receiver.offset, sent.first - receiver.time)
       link.isMeasured = true
+      this.#options.onArrival?.(sender, sent.firstOwn, receiver)
     }
     return true
   }
@@ -151,7 +149,8 @@ export class Causality {
 
   #hasWholePast(stretch: Stretch): boolean {
     const { previous, hasLostPast } = stretch
-    if (hasLostPast || !isNextStart(stretch)) return false
+    // A floating member may have run on a host whose store is missing.
+    if (hasLostPast || !isNextStart(stretch) || isFloating(stretch)) return false
     return !previous || (previous.life?.stopped() === true && !this.#options.mixed)
   }
 
@@ -170,7 +169,7 @@ export class Causality {
     const { node } = sender.header
     const known = this.#links.get(node)?.get(to)
     if (known) return known
-    const link = new Link(this.traffic, this.#options.isOrdered(sender, to))
+    const link = new Link(this.traffic, this.#options.isOrdered(sender, to), isMember(sender.node.stack))
     this.#links.set(node, (this.#links.get(node) ?? new Map()).set(to, link))
     return link
   }

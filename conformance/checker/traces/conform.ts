@@ -1,6 +1,7 @@
 import type { Judgement } from './judgement.ts'
 import type { Laws } from './laws.ts'
-import { type Lessons, Pass } from './pass.ts'
+import type { Lessons } from './lessons.ts'
+import { Pass } from './pass.ts'
 import { chainsOf } from './segments.ts'
 import type { Selection } from './selection.ts'
 

@@ -1,9 +1,12 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { TModel } from '../../../src/lang/typed.ts'
+import { daemonStacks } from '../../../src/spec-loader/daemons.ts'
+import type { Event } from '../../../src/trace/format.ts'
 import { addressesOf } from '../booth/traces.ts'
 import type { Coverage, Gap } from './judgement.ts'
 import type { Traffic } from './link.ts'
 import { isSimulated } from './runtime/check.ts'
+import { effectLines, limitsOf, uncheckedSignals } from './runtime/effects.ts'
 import { assumptionsOf } from './runtime/report.ts'
 import type { Tally } from './runtime/rules.ts'
 import { type Stretch, wallTimeOf } from './stretch.ts'
@@ -14,6 +17,8 @@ const nothing: Tally = { timers: 0, saves: 0, sends: 0, agents: 0, dropped: 0, p
 export class Extent {
   readonly tally: Tally = { ...nothing }
   readonly notes = new Set<string>()
+  /** The resources with a call whose parameters were not compared with the CIB. */
+  readonly uncompared = new Set<string>()
   events = 0
   lives = 0
   crashes = 0
@@ -22,6 +27,7 @@ export class Extent {
   readonly #traffic: Traffic
   readonly #gaps: Gap[] = []
   readonly #unobserved = new Set<string>()
+  readonly #signals = new Map<string, readonly string[]>()
   readonly #untraced = new Set<NodeId>()
   #from = Infinity
   /** The time of each node's last event. An earlier event may have a later time, if the clock was set back. */
@@ -47,21 +53,24 @@ export class Extent {
     if ((gap.until ?? Infinity) >= this.#since) this.#gaps.push(gap)
   }
 
+  halts({ node, input }: Event): void {
+    if (input.kind === 'stop' && input.error !== undefined)
+      this.notes.add(
+        `why node ${node} had to halt, as the spec demands, with ${JSON.stringify(input.error.slice(0, 200))}`,
+      )
+  }
+
   untraced(node: NodeId): void {
     this.#untraced.add(node)
   }
 
   begins({ header, time, node }: Stretch): void {
-    const has = (name: string): boolean =>
-      header.model === undefined && node.stack.machines.some(one => one.name === name)
     if (isSimulated(header, time)) this.#unobserved.add('timers, saves and sends of a simulated run')
     else if (!header.observed) this.#unobserved.add('saves, sends and agents in traces that do not record them')
-    else if (has('Executor'))
-      this.#unobserved.add(
-        'the parameters, timeouts and standards of agents, the content of states over 64 KiB, alert agents and the watchdog',
-      )
-    else if (has('Ticket') || has('ManualTicket'))
-      this.#unobserved.add("the writing of tickets to a site's CIB, and their handlers")
+    if (!header.observed || header.model !== undefined || !daemonStacks.includes(header.stack)) return
+    for (const limit of limitsOf(header, node.stack)) this.#unobserved.add(limit)
+    for (const [effect, signals] of uncheckedSignals(node.stack))
+      this.#signals.set(effect, [...new Set([...(this.#signals.get(effect) ?? []), ...signals])])
   }
 
   ends(stretch: Stretch): void {
@@ -86,7 +95,17 @@ export class Extent {
       ...(this.#lastTimes.size > 0 && { period: { from: this.#from, until: Math.max(...this.#lastTimes.values()) } }),
       gaps: [...untraced.map(node => ({ node, why: 'it has no trace here' })), ...this.#gaps],
       runtime: { ...this.tally, ...this.#traffic, clockOffset, assumptions: assumptionsOf(model) },
-      unobserved: [...this.#unobserved],
+      unobserved: [...this.#unobserved, ...effectLines(this.#signals), ...uncomparedLines([...this.uncompared])],
+      ...(this.#signals.size > 0 && { uncheckedSignals: [...this.#signals.values()].flat() }),
     }
   }
+}
+
+const maxNamed = 8
+
+function uncomparedLines(resources: readonly string[]): string[] {
+  if (resources.length === 0) return []
+  const more = resources.length > maxNamed ? ` and ${resources.length - maxNamed} more` : ''
+  const causes = 'as on a satellite, with a template, or after an earlier daemon has started it'
+  return [`the parameters of some calls of ${resources.slice(0, maxNamed).join(', ')}${more}, ${causes}`]
 }

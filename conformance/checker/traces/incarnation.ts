@@ -9,6 +9,7 @@ import {
   takers,
   whyDeferred,
 } from '../../../src/core/stack.ts'
+import { emits } from '../../../src/runtime/host/signals.ts'
 import { provideExterns } from '../../../src/spec-loader/externs/machines.ts'
 import { reconfigured } from '../../../src/trace/configure.ts'
 import { digester } from '../../../src/trace/digest.ts'
@@ -102,6 +103,7 @@ export function beginIncarnation(
   let lostTail = false
   let usesReserve = false
   let isBehind = false
+  let isStalled = false
   const compact = header.version === compactVersion
   const sameDurable = durableComparator(node.stack)
   const earlierStates: NodeState[] = []
@@ -180,6 +182,7 @@ export function beginIncarnation(
       return { ok: false, why, path, explanation, ...(expected && { expected }), ...(found && { found }) }
     }
     advance(event, result.state)
+    isStalled = emits(result, 'DeliveriesStalled')
     return { ok: true, step: result, outside, before, early: early ?? 0 }
   }
 
@@ -199,7 +202,12 @@ export function beginIncarnation(
 
   function withoutStep(event: Event): Replayed | ReplayFailure {
     const { input } = event
-    if (input.kind === 'stop' && input.error !== undefined) return halted(input)
+    if (input.kind === 'stop' && input.error !== undefined) {
+      // The spec itself halts a node whose controller stands still. For its disk and its peers, that is a crash.
+      if (!isStalled) return halted(input)
+      advance(event, state)
+      return { ok: true }
+    }
     if (event.effects.length > 0) return { ok: false, path: ['effects'], why: `a ${input.kind} has no effects` }
     if (!compact && event.digest !== digest(state))
       return {

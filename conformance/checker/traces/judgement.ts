@@ -36,6 +36,8 @@ export interface Coverage {
   readonly runtime?: RuntimeSummary
   /** What the traces cannot show of the runtime. */
   readonly unobserved?: readonly string[]
+  /** The signals of a daemon whose effects are among them. */
+  readonly uncheckedSignals?: readonly string[]
   /** This and the following fields are set for a user's own machines, whose runs are checked as a whole. */
   readonly model?: string
   /** The evidence by which the steps of different nodes were ordered. */

@@ -25,7 +25,7 @@ export class Judges {
     return this.#checkers.get(laws)
   }
 
-  /** Creates the checker for the release of a stretch. The set of stacks selects the model. */
+  /** Creates the checker for the release of a stretch. The set of stacks selects the properties. */
   prepare({ laws, header }: Stretch, stacks: readonly Stack[]): void {
     if (this.#checkers.has(laws) || this.own) return
     const own = laws.historyJudgeOf?.(stacks, header.model)
@@ -46,7 +46,7 @@ export class Judges {
     if (afterGap) this.cutHistory(header.node)
     if (afterGap || (stretch.previous?.laws ?? laws) !== laws) checker?.unrecorded?.(header.node, true)
     this.#unrecorded.get(laws)?.delete(header.node)
-    checker?.runs?.(header.node, node.stack)
+    checker?.runs?.(node, header.observed === true)
     if (snapshot) checker?.resumed?.(header.node, snapshot)
   }
 
@@ -71,11 +71,11 @@ export class Judges {
   }
 
   properties(): string[] {
-    return [...new Set(this.#all().flatMap(one => one.properties))]
+    return [...new Set(this.#all().flatMap(one => one.properties()))]
   }
 
   notes(): string[] {
-    return [...new Set([...this.#notes, ...this.#all().flatMap(one => one.notes)])]
+    return [...new Set([...this.#notes, ...this.#all().flatMap(one => one.notes())])]
   }
 
   broken(): BrokenLaw[] {

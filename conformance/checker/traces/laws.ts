@@ -7,8 +7,9 @@ import { checkHistory } from './history/check.ts'
 import type { History } from './history/history.ts'
 import { orderOf } from './history/order.ts'
 import type { Coverage, Judgement } from './judgement.ts'
+import { modelFor } from './model-choice.ts'
 import { hasUserMachine } from './own.ts'
-import { modelFor, propertyChecker } from './properties.ts'
+import { propertyChecker } from './properties.ts'
 import type { PropertyChecker } from './property-checker.ts'
 import { readsOf } from './reads.ts'
 
@@ -51,7 +52,7 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
       }
     },
     historyJudgeOf: (stacks, named) => {
-      const found = modelFor(stacks, { program, machineOf, model: model ?? named })
+      const found = modelFor(stacks, program, model ?? named)
       if ('none' in found || !stacks.some(stack => hasUserMachine(stack.machines))) return undefined
       const subject = { program, machineOf, model: found, alone: model !== undefined }
       return {

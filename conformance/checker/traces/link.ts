@@ -15,7 +15,8 @@ export interface Traffic {
 interface Copies {
   readonly first: number
   last: number
-  /** The time of the last one by the sender's own clock. */
+  /** The times of the first and the last one by the sender's own clock. */
+  readonly firstOwn: number
   lastOwn: number
   /** The position of the first one among the messages of the link. */
   readonly position: number
@@ -41,12 +42,14 @@ interface Latency {
 const generation = { size: 2048, ms: 5 * 60_000 }
 /** A message that is younger when its receiver's trace ends does not count as lost. */
 export const inFlightMs = 2000
+const longestDelayMs = 60_000
 const skewMs = 10
 
 /** The messages from one node to another, by their hashes. */
 export class Link {
   readonly #traffic: Traffic
   readonly #isOrdered: boolean
+  readonly #lateMs: number
   #young = new Map<number, Copies>()
   #old = new Map<number, Copies>()
   #youngSince = -Infinity
@@ -59,7 +62,9 @@ export class Link {
   /** Whether a message has compared the clocks of the current stretches of both nodes. */
   isMeasured = false
 
-  constructor(traffic: Traffic, isOrdered: boolean) {
+  /** `isDistant`: the link connects sites, between which a datagram may be delayed for much longer. */
+  constructor(traffic: Traffic, isOrdered: boolean, isDistant: boolean) {
+    this.#lateMs = isDistant ? longestDelayMs : inFlightMs
     this.#traffic = traffic
     this.#isOrdered = isOrdered
   }
@@ -67,7 +72,7 @@ export class Link {
   /** Whether so many of the sender's recorded messages have arrived that none from before its stretch can follow. */
   get isEstablished(): boolean {
     const { count, from, until } = this.#arrived
-    return (count >= 8 && until - from >= inFlightMs) || (count >= 2 && until - from >= 60_000)
+    return (count >= 8 && until - from >= this.#lateMs) || (count >= 2 && until - from >= longestDelayMs)
   }
 
   /** Whether receipts are matched with their own sends, and not merely with later ones of the same content. */
@@ -90,6 +95,7 @@ export class Link {
     const copies: Copies = this.#find(message) ?? {
       first: time,
       last: time,
+      firstOwn: own,
       lastOwn: own,
       position,
       waiting,
@@ -113,7 +119,12 @@ export class Link {
   }
 
   /** Returns when the message was sent, if this is its first receipt. `isWhole`: no unrecorded copy can arrive. */
-  receive(message: number, time: number, own: number, isWhole: boolean): number | undefined {
+  receive(
+    message: number,
+    time: number,
+    own: number,
+    isWhole: boolean,
+  ): Pick<Copies, 'first' | 'firstOwn'> | undefined {
     const copies = this.#find(message) as Copies
     if (copies.received >= copies.sent) {
       if (!isWhole) return undefined
@@ -129,7 +140,7 @@ export class Link {
     if (copies.received++ > 0 || copies.position < this.#arrived.position) return undefined
     if (this.#arrived.count++ === 0) this.#arrived.from = copies.first
     this.#arrived.until = copies.first
-    return copies.first
+    return copies
   }
 
   /** Bounds the memory. `reached` is the time up to which the receiver has read its socket. */

@@ -1,13 +1,12 @@
 import path from 'node:path'
 import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
-import type { Stack } from '../../../src/core/stack.ts'
 import { keepsOrder } from '../../../src/lang/typed.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
 import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
 import { parseSegmentName } from '../../../src/trace/segments.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
-import { type BrokenLaw, noteBroken, sayBroken } from '../broken-laws.ts'
+import { noteBroken, sayBroken } from '../broken-laws.ts'
 import { Alignment, placeOf } from './alignment.ts'
 import { Causality, type Mode } from './causality.ts'
 import { Extent } from './extent.ts'
@@ -19,33 +18,26 @@ import { inputs } from './inputs.ts'
 import type { Coverage, Judgement } from './judgement.ts'
 import { Judges } from './judges.ts'
 import type { Laws } from './laws.ts'
+import type { Lessons } from './lessons.ts'
 import { hashOf } from './link.ts'
 import { merge, type Next } from './merge.ts'
 import type { Violation } from './property-checker.ts'
 import { type Refusal, rejectionOf, whyStuck } from './rejection.ts'
 import { runtimeChecker } from './runtime/check.ts'
-import { type Selection, withResults } from './selection.ts'
-import { gapBefore, hasLostState, isBuffered, lifeOf, newStretch, type Stretch, wallTimeOf } from './stretch.ts'
-
-/** What earlier passes have found. */
-export interface Lessons {
-  /** The properties that raised a runtime error. That rejects nothing: they are skipped. */
-  readonly broken: BrokenLaw[]
-  /** The stacks of each release. */
-  readonly stacks: Map<Laws, Stack[]>
-  /** The offset of each stretch's clock, by the place of its header. */
-  offsets: ReadonlyMap<string, number>
-  /** The time, by the nodes' own clocks, up to which those offsets were measured. */
-  alignedUntil: number
-}
+import { type Follower, type Located, type Selection, withResults } from './selection.ts'
+import {
+  gapBefore,
+  hasLostState,
+  hasMoved,
+  isBuffered,
+  lifeOf,
+  newStretch,
+  type Stretch,
+  wallTimeOf,
+} from './stretch.ts'
 
 /** A pass ends with a verdict, with a new lesson, or at an event that may be out of order. */
 type End = Judgement | 'again' | { readonly doubtAt: number }
-
-interface Located {
-  readonly event: Event
-  readonly at: LineLocation
-}
 
 /** So many unmatched receipts from recorded nodes cannot all have been in flight. */
 const maxUnmatched = 20
@@ -59,6 +51,7 @@ export class Pass {
   readonly #mode: Mode
   readonly #since: number
   readonly #visit: ((event: Event, header: Header) => void) | undefined
+  readonly #follower: Follower | undefined
   /** The latest stretch of each node. */
   readonly #stretches = new Map<NodeId, Stretch>()
   /** The hash of the message that each node receives next. */
@@ -80,11 +73,13 @@ export class Pass {
     this.#mode = mode
     this.#since = selection.since ?? -Infinity
     this.#visit = selection.visitor?.()
+    this.#follower = selection.follower?.()
     this.#judges = new Judges(lessons.broken)
     this.#causality = new Causality({
       mode,
       mixed: laws.mixed === true,
       stretches: this.#stretches,
+      onArrival: this.#follower?.arrived,
       isOrdered: ({ header }) =>
         header.observed === true && keepsOrder(this.#judges.own?.checker.model.world.transport ?? 'datagram'),
     })
@@ -217,7 +212,7 @@ export class Pass {
     const isInWindow = wallTimeOf(stretch) >= this.#since
     stretch.hasLostPast ||= lostTail === true
     stretch.phase = 'running'
-    stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally)
+    stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally, this.#extent.uncompared)
     const gap = gapBefore(stretch)
     if (gap) this.#extent.gap(gap)
     if (gap) this.#judges.forgetOthers(stretch, this.#stretches)
@@ -225,7 +220,7 @@ export class Pass {
     this.#extent.begins(stretch)
     this.#causality.begins(stretch)
     this.#judges.begins(stretch, gap !== undefined)
-    if (!hasLostState(stretch)) return undefined
+    if (!hasLostState(stretch) || hasMoved(stretch)) return undefined
     const message = `node ${header.node} restarts with lost or stale persistent state at ${placeOf(at)}`
     // The model of a user's own machines has no such fault.
     if (this.#judges.own) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
@@ -268,6 +263,7 @@ export class Pass {
     const end = stretch.phase === 'pending' ? this.#begin(stretch, replayed) : undefined
     if (end) return end
     const { outside, step } = replayed
+    if (isInWindow && !step) this.#extent.halts(event)
     if (outside?.input.kind === 'message') this.#receive(stretch, outside.input, isInWindow)
     if (step) this.#causality.send(stretch, step, isInWindow)
     if (this.#mode === 'aligning') return undefined
@@ -299,6 +295,7 @@ export class Pass {
     // A message that equals a recorded one may still have been sent after the end of a trace.
     if (isVerified && sender?.phase === 'running' && sender.laws === receiver.laws) return
     if (!isVerified) this.#unverified(from, receiver, isInWindow)
+    this.#judges.of(receiver)?.trusted?.(receiver.time + receiver.offset)
     this.#judges.forgetOthers(receiver, this.#stretches)
   }
 
@@ -322,6 +319,7 @@ export class Pass {
       event,
       outside && step && before && { index: event.index, outside, before, step, signals, early },
     )
+    this.#follower?.took(next, stretch, signals)
     const { own } = this.#judges
     if (own) {
       if (this.#steps++ === maxSteps) return this.#undetermined([`the run has more than ${maxSteps} events`], [])

@@ -9,65 +9,44 @@ import {
 } from '../../../src/core/machine.ts'
 import type { NodeState, Stack } from '../../../src/core/stack.ts'
 import { rec, same, type Value } from '../../../src/core/value.ts'
-import { show } from '../../../src/explore/model/difference.ts'
 import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
-import { daemonStacks } from '../../../src/spec-loader/daemons.ts'
 import { type ConditionWorld, compileConditions } from './conditions.ts'
+import { layersOf } from './layers/layers.ts'
+import type { Situation } from './layers/promises.ts'
+import { Scope } from './layers/scope.ts'
+import { fieldsOf, layoutIn, type MachineFields, type StackLayout } from './layouts.ts'
+import { modelFor } from './model-choice.ts'
 import type { PropertyChecker, Violation } from './property-checker.ts'
-import { actorPrefix, type Reads, readsOf, restrictToActor } from './reads.ts'
+import { actorPrefix, readsOf, restrictToActor } from './reads.ts'
+import { type Fields, failedAssertion } from './violations.ts'
 
 interface CheckerOptions {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
-  /** The model to check against. By default it is chosen by the stacks. */
+  /** The model to check against. By default the stacks decide. */
   readonly model?: string | undefined
 }
 
 /**
- * Checks the monitors and `always` properties of a model. `nodes` are the nodes that have started so far, and `alive` those that are
- * running. Properties that read the network, pauses or configurations are skipped.
+ * Checks monitors and `always` properties: those of a model, or for Muster's daemons those of all their machines. `nodes` are the nodes
+ * that have started so far, and `alive` those that are running. Properties that read the network, pauses or configurations are skipped.
  */
 export function propertyChecker(
   stacks: readonly Stack[],
   options: CheckerOptions,
 ): PropertyChecker | { readonly none: string } {
-  const model = modelFor(stacks, options)
-  return 'none' in model ? model : new Properties(stacks, model, options).checker()
-}
-
-/** Returns the named model, or else the first one that has exactly these stacks and expects no violation. */
-export function modelFor(
-  stacks: readonly Stack[],
-  { program, model: wanted }: CheckerOptions,
-): TModel | { readonly none: string } {
-  const models = [...program.modules.values()].flatMap(module => module.models)
-  const ran = new Set(stacks.map(one => one.name))
-  const stacksOf = (model: TModel) => new Set(model.groups.map(group => group.stack.name))
-  const names = [...ran].join(' and ')
-  if (wanted !== undefined) {
-    const named = models.find(model => model.name === wanted)
-    if (!named) return { none: `unknown model ${wanted}: no property was checked` }
-    const missing = [...ran].find(one => !stacksOf(named).has(one))
-    if (missing === undefined) return named
-    return { none: `model ${wanted} does not include ${missing}: no property was checked` }
-  }
-  const matches = (model: TModel) => {
-    const its = stacksOf(model)
-    return its.size === ran.size && [...ran].every(one => its.has(one))
-  }
-  const includes = (model: TModel): boolean =>
-    [...ran].every(one => daemonStacks.includes(one) && stacksOf(model).has(one))
-  const correct = models.filter(model => model.expect.violated.length === 0)
-  // The traces of parents may come without those of their satellites, or the reverse.
-  const found = correct.find(matches) ?? correct.find(includes)
-  return found ?? { none: `no model includes ${names}${ran.size > 1 ? ' together' : ''}: no property was checked` }
+  const layers = options.model === undefined ? layersOf(stacks, options.program) : undefined
+  const model = layers ?? modelFor(stacks, options.program, options.model)
+  return 'none' in model ? model : new Properties(stacks, model, options, layers && new Scope(layers)).checker()
 }
 
 interface Invariant {
   readonly property: TProperty
   readonly site: Site
   readonly monitors: boolean
+  /** The machines that it reads. */
+  readonly machines: readonly string[]
   /** The fields that it reads, as indexes into the list of all fields that invariants read. */
   readonly fields: readonly number[]
   readonly holds: () => unknown
@@ -75,22 +54,13 @@ interface Invariant {
   readonly afterStep: readonly (() => unknown)[]
 }
 
-/** The fields of one machine that invariants read. */
-interface MachineFields {
-  readonly machine: string
-  readonly names: readonly string[]
-  /** The index of the first of them in the list of all such fields. */
-  readonly first: number
-}
-
-/** The position of each machine in a node's state, and the machines that invariants read. */
-interface StackLayout {
-  readonly of: ReadonlyMap<string, number>
-  readonly read: readonly (MachineFields & { readonly position: number })[]
-}
+/** After a message without a recorded send, its receiver may be ahead of other nodes by as much as their clocks differ. */
+const unorderedMs = 60_000
 
 class Properties {
   readonly #model: TModel
+  /** Present if the properties belong to machines, and not to a model. */
+  readonly #scope: Scope | undefined
   #monitors: { readonly machine: AnyMachine; readonly context: Context<unknown>; state: MachineState }[]
   #invariants: readonly Invariant[]
   /** For each field that invariants read, whether the last step changed it. */
@@ -102,17 +72,21 @@ class Properties {
   /** The stack that each node runs, or is about to start. */
   readonly #stacks = new Map<NodeId, Stack>()
   readonly #skipped: string[]
-  /** The names of the monitors and invariants that are being checked. */
-  readonly #names: string[] = []
   readonly #states = new Map<NodeId, NodeState>()
   readonly #up = new Set<NodeId>()
   #nodes: readonly NodeId[] = []
   #alive: readonly NodeId[] = []
   /** The node that took the last step. */
   #actor: NodeId = 0
+  /** The time of the last step, and that at which a message was last taken on trust. */
+  #time = 0
+  #trustedAt = -Infinity
+  /** The machines of the invariant that is being evaluated. */
+  #machines: readonly string[] = []
 
-  constructor(stacks: readonly Stack[], model: TModel, { program, machineOf }: CheckerOptions) {
+  constructor(stacks: readonly Stack[], model: TModel, { program, machineOf }: CheckerOptions, scope?: Scope) {
     this.#model = model
+    this.#scope = scope
     this.#monitors = model.monitors.map(({ name }) => {
       const machine = machineOf(name)
       const made = machine.configure(0, {})
@@ -140,6 +114,7 @@ class Properties {
       property,
       site: siteOf(property),
       monitors: reads.monitors,
+      machines: [...reads.fields.keys()],
       holds: compiled.shift() as () => unknown,
       afterStep: compiled.splice(0, parts[i]?.length),
       fields: fields.flatMap(({ machine, names, first }) =>
@@ -157,7 +132,6 @@ class Properties {
         .filter(one => one.temporal !== 'always')
         .map(one => `${one.name} (${one.temporal}) cannot be decided on a finite prefix of one run`),
     ].map(note => `${model.name}: ${note}`)
-    this.#rename()
   }
 
   #world(): ConditionWorld {
@@ -179,11 +153,23 @@ class Properties {
   checker(): PropertyChecker {
     const timed = this.#monitors.some(({ machine }) => machine.hears.some(shape => shape.name === 'RecordedAt'))
     return {
-      properties: this.#names,
-      notes: this.#skipped,
-      runs: (node, stack) => void this.#stacks.set(node, stack),
-      after: (node, state, signals, time = 0) =>
-        this.#after(node, state, timed ? [rec({ kind: 'RecordedAt', time: Math.floor(time) }), ...signals] : signals),
+      properties: () => this.#scope?.checked(this.#names()) ?? this.#names(),
+      notes: () => [...this.#skipped, ...(this.#scope?.notes(this.#names()) ?? [])],
+      runs: (node, isReal) => {
+        this.#stacks.set(node.self, node.stack)
+        this.#withdraw(this.#scope?.runs(node, isReal) ?? [])
+      },
+      after: (node, state, signals, time = 0) => {
+        this.#time = time
+        return this.#after(
+          node,
+          state,
+          timed ? [rec({ kind: 'RecordedAt', time: Math.floor(time) }), ...signals] : signals,
+        )
+      },
+      trusted: time => {
+        this.#trustedAt = Math.max(this.#trustedAt, time)
+      },
       down: (node, crashed) => this.#down(node, crashed),
       stateLost: node => this.#notifyMonitors(rec({ kind: 'StateLost' }), node),
       unrecorded: (node, isGap) => this.#unrecorded(node, isGap),
@@ -192,9 +178,13 @@ class Properties {
     }
   }
 
-  #rename(): void {
-    const names = [...this.#monitors.map(one => one.machine.name), ...this.#invariants.map(one => one.property.name)]
-    this.#names.splice(0, Infinity, ...names)
+  /** The monitors and invariants that are being evaluated. */
+  #names(): string[] {
+    return [...this.#monitors.map(one => one.machine.name), ...this.#invariants.map(one => one.property.name)]
+  }
+
+  #withdraw(names: readonly string[]): void {
+    this.#invariants = this.#invariants.filter(one => !names.includes(one.property.name))
   }
 
   #unrecorded(node: NodeId, isGap: boolean): void {
@@ -203,11 +193,10 @@ class Properties {
     this.#notifyMonitors(rec({ kind: 'Unrecorded' }), node)
     const tolerant = this.#monitors.filter(({ machine }) => machine.hears.some(shape => shape.name === 'Unrecorded'))
     if (!isGap || tolerant.length === this.#monitors.length) return
-    const before = [...this.#names]
+    const before = this.#names()
     this.#monitors = tolerant
     this.#invariants = this.#invariants.filter(one => !one.monitors)
-    this.#rename()
-    const given = before.filter(name => !this.#names.includes(name))
+    const given = before.filter(name => !this.#names().includes(name))
     this.#skipped.push(`${given.join(', ')}, from the first gap of node ${node} on: they need the whole history`)
   }
 
@@ -268,6 +257,7 @@ class Properties {
   #regroup(): void {
     this.#nodes = [...this.#states.keys()].sort((a, b) => a - b)
     this.#alive = this.#nodes.filter(node => this.#up.has(node))
+    this.#scope?.together(this.#alive)
   }
 
   #notifyMonitors(signal: Named, at: NodeId): Violation | undefined {
@@ -296,14 +286,25 @@ class Properties {
     return undefined
   }
 
-  #evaluate({ property, site }: Invariant, conditions: readonly (() => unknown)[]): Violation | undefined {
+  #evaluate({ property, site, machines }: Invariant, conditions: readonly (() => unknown)[]): Violation | undefined {
+    this.#machines = machines
     try {
-      for (const holds of conditions) if (holds() !== true) return { property: property.name, why: property.text, site }
+      if (conditions.every(holds => holds() === true)) return undefined
+      if (!this.#scope?.excuses(property.name, this.#situation()))
+        return { property: property.name, why: property.text, site }
     } catch (error) {
       if (!(error instanceof Breach)) throw error
       return { property: property.name, why: error.message, site, broken: true }
     }
     return undefined
+  }
+
+  #situation(): Situation {
+    return {
+      nodes: this.#group('alive').map(node => name => this.#machine(node, name)),
+      monitorState: name => this.#monitors.find(one => one.machine.name === name)?.state,
+      isOrdered: this.#time - this.#trustedAt > unorderedMs,
+    }
   }
 
   #layoutOf(node: NodeId): StackLayout {
@@ -324,6 +325,11 @@ class Properties {
       const group = this.#group(name.slice(actorPrefix.length))
       return group.includes(this.#actor) ? [this.#actor] : []
     }
+    if (this.#scope) {
+      const all = name === 'alive' ? this.#alive : this.#nodes
+      const hasMachines = (node: NodeId): boolean => this.#machines.every(one => this.#layoutOf(node).of.has(one))
+      return this.#severalStacks ? all.filter(hasMachines) : all
+    }
     if (name === 'nodes') return this.#nodes
     if (name === 'alive') return this.#alive
     const { groups } = this.#model
@@ -336,48 +342,6 @@ class Properties {
   }
 }
 
-/** All fields that properties read, machine by machine. */
-function fieldsOf(reads: readonly Reads[]): MachineFields[] {
-  let first = 0
-  const machines = new Set(reads.flatMap(one => [...one.fields.keys()]))
-  return [...machines].map(machine => {
-    const names = [...new Set(reads.flatMap(one => [...(one.fields.get(machine) ?? [])]))]
-    const made = { machine, names, first }
-    first += names.length
-    return made
-  })
-}
-
-function layoutIn({ machines }: Stack, fields: readonly MachineFields[]): StackLayout {
-  const of = new Map(machines.map(({ name }, position) => [name, position]))
-  const read = fields.flatMap(one => {
-    const position = of.get(one.machine)
-    return position === undefined ? [] : [{ ...one, position }]
-  })
-  return { of, read }
-}
-
 export function siteOf({ span, file, text }: TProperty): Site {
   return { kind: 'assert', file, line: span.line, column: span.column, text }
-}
-
-type Fields = Readonly<Record<string, unknown>>
-
-function failedAssertion(
-  machine: AnyMachine,
-  property: string,
-  site: Site | undefined,
-  signal: Named,
-  at: NodeId,
-  state: MachineState,
-): Violation {
-  // Show the value of the first field that the assertion mentions.
-  const field = site?.text.match(/\w+/g)?.find(word => machine.state.some(one => one.name === word))
-  const value =
-    field === undefined ? '' : `, with ${field} = ${show((state as unknown as Fields)[field]).slice(0, 600)}`
-  return {
-    property,
-    why: `the monitor ${machine.name} rejects ${signal.kind} at node ${at}${site ? ` (${site.text})` : ''}${value}`,
-    ...(site && { site }),
-  }
 }

@@ -1,17 +1,20 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
-import type { NodeState, Stack } from '../../../src/core/stack.ts'
+import type { Node, NodeState } from '../../../src/core/stack.ts'
 import type { BrokenLaw } from '../broken-laws.ts'
 import type { Rejection } from './judgement.ts'
 
 /** Checks monitors and invariants over all nodes, event by event. */
 export interface PropertyChecker {
-  readonly properties: readonly string[]
-  readonly notes: readonly string[]
-  /** Registers the stack of a node. It is called before the node's first event. */
-  readonly runs?: (node: NodeId, stack: Stack) => void
+  /** The properties that the events so far could have violated, and why the others could not. */
+  readonly properties: () => readonly string[]
+  readonly notes: () => readonly string[]
+  /** Registers a node before its first event. `isReal`: a process has recorded it, and not a simulation of a model. */
+  readonly runs?: (node: Node, isReal: boolean) => void
   /** The assertions of monitors that raised a runtime error. The others were still checked. */
   readonly broken?: () => readonly BrokenLaw[]
   readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Violation | undefined
+  /** A node has received a message whose send is not recorded, at this time. */
+  readonly trusted?: (time: number) => void
   readonly down: (node: NodeId, crashed: boolean) => Violation | undefined
   readonly stateLost?: (node: NodeId) => Violation | undefined
   /** Steps of this node may be missing. If its trace certainly has a gap, the monitors that cannot allow for that are no longer checked. */

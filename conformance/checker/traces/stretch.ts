@@ -50,6 +50,14 @@ export function hasLostState({ header, previous }: Stretch): boolean {
   return header.incarnation < previous.header.incarnation || (header.resumes?.index ?? 0) < previous.life.nextIndex()
 }
 
+export const isFloating = ({ header }: Stretch): boolean => header.config.Candidacy?.floating === true
+
+/** Whether it belongs to a floating ticket member that has started on another host, whose state folder counts its own starts. */
+export function hasMoved(stretch: Stretch): boolean {
+  const { previous, at } = stretch
+  return isFloating(stretch) && previous !== undefined && path.dirname(at.file) !== path.dirname(previous.at.file)
+}
+
 /** Whether it is the very next start of the node, or its first. */
 export function isNextStart({ header, previous, at }: Stretch): boolean {
   // Another store belongs to another state folder, whatever its count of starts.

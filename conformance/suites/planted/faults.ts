@@ -147,4 +147,56 @@ const agents: Faults = {
   },
 }
 
-export const faults: Faults = { ...timers, ...storage, ...transports, ...agents }
+/** These translate a file into settings, or a signal into an action. */
+const translations: Faults = {
+  wrong_plug: {
+    file: 'resources/agents/fence-input.ts',
+    edits: { 'toLowerCase() === name.toLowerCase())': 'toLowerCase().startsWith(name.toLowerCase()))' },
+    workload: 'fencing',
+    shows: { rule: 'agentInput', why: /reboot of beta .* did not get port/ },
+  },
+  fencing_not_delayed: {
+    file: 'resources/agents/fence-devices.ts',
+    edits: { '&& !undelayed': '&& undelayed' },
+    workload: 'fencing',
+    shows: { rule: 'agentDelay', why: /began after \d+ of 1000 ms/ },
+  },
+  parameter_changed: {
+    file: 'resources/agents/ocf.ts',
+    edits: { '] = value\n  const known': '] = value.concat("/")\n  const known' },
+    workload: 'resources',
+    shows: { rule: 'agentInput', why: /did not get folder/ },
+  },
+  timeout_ignores_cib: {
+    file: 'resources/calls.ts',
+    edits: { 'meta.timeout ?? job.timeout': '20_000' },
+    workload: 'resources',
+    shows: { rule: 'agentTimeout', why: /start of slow got a timeout of 20000 ms/ },
+  },
+  only_the_agent_killed: {
+    file: 'resources/agents/program.ts',
+    edits: { 'process.kill(-child.pid': 'process.kill(child.pid' },
+    workload: 'resources',
+    shows: { rule: 'agentTimeout', why: /start of slow, \d of its processes still ran/ },
+  },
+  revoke_written_as_grant: {
+    file: 'tickets/command-cib.ts',
+    edits: { "grant.state === 'granted' ?": "grant.state !== 'standby' ?" },
+    workload: 'ticket',
+    shows: { rule: 'ticketWritten', why: /written as granted, but the spec writes revoked/ },
+  },
+  wait_for_all_misread: {
+    file: 'control/configure.ts',
+    edits: { 'quorum.waitForAll ?? null': 'quorum.waitForAll ?? false' },
+    workload: 'restart',
+    shows: { rule: 'asConfigured', why: /wait_for_all 0/ },
+  },
+  delivered_twice: {
+    file: 'groups/groups.ts',
+    edits: { 'deliver(delivery.clients, delivery,': 'deliver([...delivery.clients, ...delivery.clients], delivery,' },
+    workload: 'ring',
+    shows: { rule: 'delivered', why: /but they were given/ },
+  },
+}
+
+export const faults: Faults = { ...timers, ...storage, ...transports, ...agents, ...translations }

@@ -26,7 +26,7 @@ export async function patchedCopy(folder: string, patches: readonly Patch[]): Pr
     const options = { tsconfig: false, typescript: { rewriteImportExtensions: 'rewrite' } } as const
     const { code, errors } = transformSync(patch.file, patchedSource(patch), options)
     if (errors.length > 0) throw errors[0]
-    replaceIn(folder, `dist/src/runtime/${patch.file.replace(/ts$/, 'js')}`, code)
+    replaceCompiled(folder, patch.file.replace(/ts$/, 'js'), code)
   }
   return [
     process.execPath,
@@ -34,6 +34,11 @@ export async function patchedCopy(folder: string, patches: readonly Patch[]): Pr
     '--preserve-symlinks-main',
     path.join(folder, 'dist/src/cli/main.js'),
   ]
+}
+
+/** Replaces a compiled file of a mirror. Its name is relative to src/runtime. */
+export function replaceCompiled(mirror: string, file: string, code: string): void {
+  replaceIn(mirror, `dist/src/runtime/${file}`, code)
 }
 
 /** Each linked folder on the way becomes a folder of links, so the original is not touched. */

@@ -7,7 +7,6 @@ import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { textOf } from '../../lab/members.ts'
 import { segmentsBelow } from '../../lab/recheck.ts'
 
-const timeoutMs = 60_000
 const stopMs = 15_000
 
 /** The processes of one run. Node 1 runs the patched copy, and any other the shipped code. */
@@ -15,12 +14,14 @@ export class Stage {
   readonly folder: string
   readonly #patched: readonly string[]
   readonly #daemons = new Map<number, Daemon>()
+  readonly #timeoutMs: number
   #isClosed = false
   readonly #killAll = (): void => {
     for (const one of this.#daemons.values()) one.signal('SIGKILL')
   }
 
-  constructor(folder: string, patched: readonly string[]) {
+  constructor(folder: string, patched: readonly string[], timeoutMs = 60_000) {
+    this.#timeoutMs = timeoutMs
     this.folder = folder
     this.#patched = patched
     process.once('exit', this.#killAll)
@@ -52,13 +53,28 @@ export class Stage {
 
   /** Asks node 1. */
   async ask<T>(request: { readonly do: string; readonly [field: string]: unknown }): Promise<T> {
-    return (await ask(controlPath(this.file('1')), request, timeoutMs)) as T
+    return (await ask(controlPath(this.file('1')), request, this.#timeoutMs)) as T
   }
 
   /** A condition that throws does not hold yet. Closing the stage ends the wait. */
   async until(what: string, holds: () => Promise<unknown>): Promise<void> {
-    if (!(await until(() => this.#isClosed || holds().catch(() => false), timeoutMs, 200)))
+    if (!(await until(() => this.#isClosed || holds().catch(() => false), this.#timeoutMs, 200)))
       throw new Error(`timed out waiting until ${what}`)
+  }
+
+  /** Runs `work` once, and waits for its end. */
+  within(what: string, work: () => Promise<void>): Promise<void> {
+    let isDone = false
+    work().then(
+      () => (isDone = true),
+      () => undefined,
+    )
+    return this.until(what, async () => isDone)
+  }
+
+  /** The ids of the daemons that are running. */
+  running(): number[] {
+    return [...this.#daemons].flatMap(([id, daemon]) => (daemon.up() ? [id] : []))
   }
 
   /** The segments of the daemons' stores, or the trace files of `muster run`. */

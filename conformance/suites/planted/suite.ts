@@ -29,6 +29,7 @@ const sample = [
   'stop_never_runs',
   'failed_fencing_succeeds',
   'previous_state_saved',
+  'wrong_plug',
   'resources',
 ]
 /** A faulty run ends when its fault is noticed, or after this time. */

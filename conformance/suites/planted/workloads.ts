@@ -1,6 +1,9 @@
+import { appendFileSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
+import { connectGroup } from '../../../src/client/index.ts'
 import { confText, section } from '../../../src/formats/print-conf.ts'
 import { reservePort } from '../../../src/launch/ports.ts'
+import { controlPath } from '../../../src/runtime/control/control.ts'
 import type { QuorumStatus } from '../../../src/runtime/groups/quorum-info.ts'
 import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
@@ -41,10 +44,26 @@ async function restart(stage: Stage): Promise<void> {
   await ringForms(stage, 1)
 }
 
+/** A client multicasts two messages to itself. */
 async function ring(stage: Stage): Promise<void> {
   const config = await corosyncConf(stage, ['alpha', 'beta'])
   for (const id of [1, 2]) stage.startNode(id, config)
   await ringForms(stage, 2)
+  const received: string[] = []
+  const client = await connectGroup({
+    socket: controlPath(stage.file('1')),
+    onEvent: event => event.event === 'deliver' && received.push(Buffer.from(event.body).toString()),
+  })
+  try {
+    await stage.within('the client has sent its messages', async () => {
+      await client.join('news')
+      for (const text of ['first', 'second']) await client.send(Buffer.from(text))
+    })
+    await stage.until('the messages arrive', async () => received.includes('second'))
+  } finally {
+    appendFileSync(stage.file('calls'), `received ${received}\n`)
+    void client.close()
+  }
 }
 
 /** One start succeeds, one is killed, and one times out. The two that fail are stopped. */
@@ -64,7 +83,12 @@ async function resources(stage: Stage): Promise<void> {
 
 /** An operator fences two nodes that never ran, and the device fails for one. */
 async function fencing(stage: Stage): Promise<void> {
-  const parameters = { pcmk_host_list: 'beta stuck', pcmk_reboot_retries: '1' }
+  const parameters = {
+    folder: stage.folder,
+    pcmk_host_map: 'beta:2;beta2:20;stuck:3',
+    pcmk_delay_base: '1s',
+    pcmk_reboot_retries: '1',
+  }
   const cib = cibOf({ 'startup-fencing': 'false' }, [{ id: 'power', agent: 'stonith:fence_mock', parameters }])
   stage.startNode(1, await corosyncConf(stage, ['alpha', 'beta', 'stuck']), '--cib', stage.write('cib.xml', cib))
   await stage.until('beta is fenced', () => stage.ask({ do: 'fence', node: 'beta' }))
@@ -72,14 +96,23 @@ async function fencing(stage: Stage): Promise<void> {
   if (!answer.includes('failed on every member')) throw new Error(`the fencing of stuck was answered with ${answer}`)
 }
 
-/** A site gets a ticket and renews it. The arbitrator never runs. */
+/** A site gets a ticket, gives it up, gets it again and renews it. The arbitrator never runs. */
 async function ticket(stage: Stage): Promise<void> {
   const members = ['site', 'site', 'arbitrator'].map((role, i) => `${role} = ${addressOf(i + 1)}`)
   const times = ['expire = 20', 'renewal-freq = 3', 'timeout = 500ms', 'retries = 3', 'acquire-after = 1']
   const lines = [`port = ${await freePort()}`, ...members, 'ticket = shop', ...times, '']
   const config = stage.write('booth.conf', lines.join('\n'))
-  for (const id of [1, 2]) stage.startNode(id, config, '--ticket-command', 'true')
-  await stage.until('the ticket is granted', async () => {
+  for (const id of [1, 2]) {
+    symlinkSync(path.join(files, 'ticket_mock'), stage.file(`site${id}`))
+    stage.startNode(id, config, '--ticket-command', stage.file(`site${id}`))
+  }
+  await grant(stage)
+  await stage.ask({ do: 'ticket-revoke', ticket: 'shop' })
+  await grant(stage)
+}
+
+function grant(stage: Stage): Promise<void> {
+  return stage.until('the ticket is granted', async () => {
     const { tickets } = await stage.ask<{ tickets: { granted: boolean }[] }>({ do: 'status' })
     if (!tickets[0]?.granted) await stage.ask({ do: 'ticket-grant', ticket: 'shop', immediate: true })
     return tickets[0]?.granted

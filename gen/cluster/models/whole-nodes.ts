@@ -12,7 +12,7 @@ import type { Cib, Outcome } from '../../policy/cib.ts'
 import { taskStop } from '../../policy/ocf.ts'
 
 /**
- * Whole nodes with resources. Recorded runs are checked against these models, which have too many states to explore.
+ * Whole nodes with resources. Recorded runs are checked against the properties of these models, which have too many states to explore.
  */
 
 const file = 'spec/cluster/models/whole-nodes.mu'

@@ -5,13 +5,15 @@ use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, taskDemote, ta
   taskStart, taskStop
 use totem/recording: Unrecorded
 use totem/types: Regular
-use cluster/properties: Activity, Role, activated, deactivated, withinLimit
+use cluster/properties: Activity, Role, activated, deactivated, placesOf, withinLimit
 use policy/unpack/resources: promotedMax
 use policy/state: SchedulerState, topOf, stopped
 use cluster/controller: ReadyToExit
 use cluster/gate/confirmation: ConfirmationDecided
 use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned, Replica
 use cluster/outcomes: NodeHistory, lastAction
+use cluster/fence-devices: providedBy
+use policy/cib: Cib
 use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/remote-executor: RemoteStarted
 
@@ -33,6 +35,10 @@ fn limitsIn(work: SchedulerState): map<Role, int> {
   return limits
 }
 
+/// Whether fencing may leave a node running without its storage. Its resources then stay active, and do not count.
+fn mayIsolate(cib: Cib): bool =
+  exists r in cib.resources: r.class == "stonith" and providedBy(cib, r) == Some("unfencing")
+
 signal ResumedController(own: NodeHistory, replica: Replica)
 signal ResumedRemoteExecutor
 
@@ -50,8 +56,17 @@ monitor RecordedActivity {
     unrecorded: set<Node> = {}
     /// What ran on the nodes that an operator has declared to be off. It counts again if such a daemon forms another ring.
     declaredOff: Activity = {}
+    /// The part of `active` that a node has itself started or promoted. Only that counts where fencing isolates, since a node that merely
+    /// finds a resource active may be isolated.
+    begun: Activity = {}
+    isolates: bool = false
   }
-  routine clear(node: Node) { active := deactivated(active, keys(active), node) }
+  routine clear(node: Node) {
+    active := deactivated(active, keys(active), node)
+    begun := deactivated(begun, keys(begun), node)
+  }
+  fn counted(role: Role): Activity =
+    if isolates then { role: placesOf(active, role) & placesOf(begun, role) } else active
   routine clearAll(nodes: set<Node>) {
     for node in nodes { clear(node) }
   }
@@ -64,6 +79,7 @@ monitor RecordedActivity {
   on Planned(transition) at node {
     limits[node] := limitsIn(transition.work)
     latest := limits[node]
+    isolates := isolates or transition.work.options.unfencing
     fences := transition.work.options.startupFencing
     if not fences { clearAll(crashed) }
     crashed := {}
@@ -77,13 +93,19 @@ monitor RecordedActivity {
     declaredOff := deactivated(declaredOff, { started, primary }, node)
     if ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk {
       active := deactivated(active, { started, primary }, node)
+      begun := deactivated(begun, { started, primary }, node)
     } else if ending.code in { exitOk, exitPromoted } {
       active := activated(deactivated(active, { primary }, node), role, node)
       let most = get(limits, node) ?? latest
       when job.task in { taskStart, taskPromote } and role in keys(most)
         else "the resource was only found active, or has no limit"
-      assert once: withinLimit(active, role, most[role])
+      begun := activated(begun, role, node)
+      assert once: withinLimit(counted(role), role, most[role])
     }
+  }
+  /// An agent's metadata may make a device a fabric device, whatever the CIB says. Such a device is never told to reboot.
+  on CallFenceAgent(action) at node {
+    if action in { "off", "on" } { isolates := true }
   }
   on FencingOver(node: target, action, done) at node {
     if done and action != "on" { clear(target) }
@@ -91,12 +113,16 @@ monitor RecordedActivity {
   on Announced(msg, from) at node {
     match msg {
       // The fencer's own trace may be missing.
-      Fenced(target, done, _) where done => clear(target)
+      Fenced(target, done, _) where done => fenced(target, from)
       OperationResult(job, _) where from in unrecorded => forget(from, job.name)
       RelayedReport(satellite, _, _) where satellite in unrecorded => clear(satellite)
       StateReport(_, _) where from in unrecorded => clearAll(unrecorded)
       _ => ignore "the message ends no activity"
     }
+  }
+  routine fenced(target: Node, fencer: Node) {
+    clear(target)
+    if fencer in unrecorded { isolates := true }
   }
   routine forget(node: Node, resource: text) {
     active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)
@@ -166,6 +192,8 @@ monitor RecordedActivity {
 monitor RecordedFencing {
   state {
     targets: set<Node> = {}
+    /// The targets of `off`. Only a later `on` shows that their power was cut, and not their storage.
+    switchedOff: set<Node> = {}
     /// The nodes that count as fenced although their daemon has not restarted, each with its fencer.
     survivors: map<Node, Node> = {}
     isolates: bool = false
@@ -174,11 +202,15 @@ monitor RecordedFencing {
     isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"
   }
   on CallFenceAgent(node: target, action) at node {
-    if action in { "reboot", "off" } { targets := targets + { target } }
+    if action == "off" { switchedOff := switchedOff + { target } }
+    if action == "reboot" or action == "on" and target in switchedOff {
+      targets := targets + { target }
+    }
   }
   on FencingOver(node: target, done) at node {
     if done and target in targets and not isolates { survivors[target] := node }
     targets := targets - { target }
+    switchedOff := switchedOff - { target }
   }
   on FirstCib at node { started(node) }
   on RemoteStarted at node { started(node) }
@@ -189,6 +221,7 @@ monitor RecordedFencing {
   }
   routine started(node: Node) {
     targets := targets - { node }
+    switchedOff := switchedOff - { node }
     survivors := survivors - { node }
   }
   on Regular(members) at node {

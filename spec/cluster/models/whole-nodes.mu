@@ -1,4 +1,4 @@
-/// Whole nodes with resources. Recorded runs are checked against these models, which have too many states to explore.
+/// Whole nodes with resources. Recorded runs are checked against the properties of these models, which have too many states to explore.
 
 use policy/ocf: taskStop
 use cluster/stacks: CorosyncController, CorosyncRemote, CorosyncWhole
@@ -9,7 +9,7 @@ use cluster/outcomes: NodeHistory, runs
 use policy/cib: Cib, OpHistoryEntry
 use cluster/models/cibs: cluster
 use cluster/properties: ChangesKept
-use cluster/models/evidence: RecordedActivity, RecordedFencing
+use cluster/models/evidence: RecordedActivity, RecordedFencing, mayIsolate
 use votequorum/properties: QuorumOfItsRing
 use totem/models/evs: RingIds
 use satellite/models/satellite: Bonds, Forwarded
@@ -50,7 +50,8 @@ model Resources3 {
     crashes <= 1
   }
   monitors RingIds, QuorumOfItsRing, RecordedActivity, RecordedFencing, ChangesKept
-  /// A single-instance resource runs on two nodes only if one of them regards the other as cleanly down.
+  /// A single-instance resource runs on two nodes only if one of them regards the other as cleanly down. Where fencing isolates, a
+  /// node returns with its resources still active, so only `RecordedActivity` applies.
   always runsOnce:
     no a, b in members:
       a.up
@@ -59,6 +60,7 @@ model Resources3 {
         and alone(a.own, a.replica.cluster.cib) meets alone(b.own, b.replica.cluster.cib)
         and not isGone(b.replica.cluster, a.id)
         and not isGone(a.replica.cluster, b.id)
+        and not mayIsolate(a.replica.cluster.cib)
   /// Members at the same point of the total order have the same replica.
   always agreed:
     forall a, b in members:

@@ -1,10 +1,7 @@
-import { type Dirent, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { type Dirent, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { firstHeaderOf } from '../../../conformance/checker/traces/segments.ts'
-import { readCorosyncConf } from '../../formats/corosync-conf.ts'
 import { archiveLimits, isFolder } from '../../formats/input/archive.ts'
-import { headOf } from '../../formats/input/files.ts'
 import {
   isMusterReport,
   manifestName,
@@ -14,6 +11,7 @@ import {
 } from '../../formats/input/muster-report.ts'
 import { unpack } from '../../formats/input/unpack.ts'
 import { parseSegmentName } from '../../trace/segments.ts'
+import { ringsOf } from './rings.ts'
 
 /** Segments that are checked together: those of one ring or ticket, or the evidence of one rejection. */
 export interface Recording {
@@ -92,39 +90,24 @@ function filesIn(folder: string, depth: number, unread: string[]): string[] {
   }
 }
 
+export const isEvidence = (recording: string): boolean => recording.startsWith('rejected.')
+export const isRing = (recording: string): boolean => /^node(?::\d+)?$/.test(recording)
+
+/** The stores of a floating member, one on each of its hosts, belong to the same recording. */
 function grouped(segments: readonly string[]): Recording[] {
   const folders = groupBy(segments, file => path.resolve(file, '..'))
-  const rings: Set<string>[] = []
-  const byName = groupBy([...folders.keys()], folder => {
+  const nameOf = (folder: string): string | undefined => {
     const [own = '', recording, parent] = folder.split(path.sep).reverse()
     if (parent === 'recheck') return `rejected.${recording}.${own}`
-    return own.startsWith('ticket.') ? own : ringOf(folder, rings)
-  })
-  const isEvidence = (name: string): boolean => name.startsWith('rejected.')
-  return [...byName]
+    return own.startsWith('ticket.') ? own : undefined
+  }
+  const rings = ringsOf(new Map([...folders].filter(([folder]) => nameOf(folder) === undefined)))
+  return [...groupBy([...folders.keys()], folder => nameOf(folder) ?? numbered('node', rings.get(folder) ?? 0))]
     .sort(([a], [b]) => Number(isEvidence(a)) - Number(isEvidence(b)) || (a < b ? -1 : 1))
     .flatMap(([name, its]) => {
       const stores = its.map(one => folders.get(one) ?? [])
-      const isApart = isEvidence(name) || (name.startsWith('ticket.') && hasFloated(stores))
-      return (isApart ? stores : [stores.flat()]).map((files, i) => ({ name: numbered(name, i), files }))
+      return (isEvidence(name) ? stores : [stores.flat()]).map((files, i) => ({ name: numbered(name, i), files }))
     })
-}
-
-/** The sites of a report have rings of their own, with the same node ids. Their nodelists have no node in common. */
-function ringOf(store: string, rings: Set<string>[]): string {
-  const machine = path.join(store, '../../..')
-  const file = path.join(machine, 'corosync.conf')
-  const text = existsSync(path.join(machine, '..', manifestName)) ? Buffer.from(headOf(file, 2 ** 22)).toString() : ''
-  const nodes = readCorosyncConf(text, file, 'Muster').conf?.nodes.map(one => `${one.name} ${one.address}`)
-  if (!nodes) return 'node'
-  const known = rings.findIndex(ring => nodes.some(one => ring.has(one)))
-  return numbered('node', known < 0 ? rings.push(new Set(nodes)) - 1 : known)
-}
-
-/** A floating member has a store on each machine where it ran, and each counts its incarnations from 0. */
-function hasFloated(stores: readonly (readonly string[])[]): boolean {
-  const members = stores.flatMap(files => firstHeaderOf(files)?.node ?? [])
-  return new Set(members).size < members.length
 }
 
 const numbered = (name: string, index: number): string => (index === 0 ? name : `${name}:${index + 1}`)

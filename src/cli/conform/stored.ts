@@ -1,9 +1,10 @@
 import { exitCodes, type Judgement } from '../../../conformance/checker/traces/judgement.ts'
 import { report } from '../../../conformance/checker/traces/report.ts'
+import { Sites } from '../../../conformance/checker/traces/sites/sites.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import type { ConformOptions } from './options.ts'
-import type { Stored } from './recordings.ts'
+import { isEvidence, isRing, type Stored } from './recordings.ts'
 import { checkTraceFiles, type TraceOptions } from './traces.ts'
 
 export type Verdict = Judgement & { readonly recording: string }
@@ -26,19 +27,33 @@ export async function conformStored(stored: Stored, options: ConformOptions): Pr
   return exitCodes[worst.judgement]
 }
 
-/** Checks each recording separately. One without events, such as an idle ticket's, is left out unless all are. Returns a text on misuse. */
+/**
+ * Checks each recording, and then the sites against each other, as the recording `sites`. One without events, such as an idle ticket's, is
+ * left out unless all are. Returns a text on misuse.
+ */
 export async function verdictsOf(
-  { recordings, named }: Stored,
+  { recordings, named }: Pick<Stored, 'recordings' | 'named'>,
   options: TraceOptions = {},
+  check: typeof checkTraceFiles = checkTraceFiles,
 ): Promise<Verdict[] | string> {
-  const verdicts: Verdict[] = []
+  const sites = new Sites(recordings.filter(one => isRing(one.name)).length > 1)
+  const judged: Verdict[] = []
   for (const { name, files } of recordings) {
-    const judgement = await checkTraceFiles(files, options)
+    const following = isEvidence(name) ? {} : { follower: () => sites.follow(name) }
+    const judgement = await check(files, { ...options, ...following })
     if (typeof judgement === 'string') return judgement
-    const renamed = JSON.stringify(judgement, (_, value) => (typeof value === 'string' ? named(value) : value))
-    verdicts.push({ recording: name, ...JSON.parse(renamed) })
+    judged.push({ recording: name, ...judgement })
   }
-  return verdicts.every(isEmpty) ? verdicts : verdicts.filter(one => !isEmpty(one))
+  const own = judged.map(one => ({ ...one, notes: [...one.notes, ...sites.notes(one.recording)] }))
+  const across = sites.verdict(
+    own.filter(one => !isEvidence(one.recording)),
+    options.since,
+  )
+  const all = across ? [...own, { recording: 'sites', ...across }] : own
+  const verdicts: Verdict[] = JSON.parse(
+    JSON.stringify(all, (_, value) => (typeof value === 'string' ? named(value) : value)),
+  )
+  return own.every(isEmpty) ? verdicts.slice(0, own.length) : verdicts.filter(one => !isEmpty(one))
 }
 
 function isEmpty(one: Judgement): boolean {

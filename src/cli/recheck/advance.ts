@@ -13,6 +13,7 @@ import type { Results } from './results.ts'
 /** Progress is stored after so many segments, which are six idle hours. */
 const batchSize = 36
 const longestReason = 300
+const maxUnchecked = 50
 
 const timeOf = (segment: string): number => parseSegmentName(segment)?.time ?? 0
 const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0
@@ -42,7 +43,12 @@ export async function advance(folder: string, results: Results): Promise<void> {
     // The daemon may have rotated a file away meanwhile.
     if (!files.every(one => existsSync(one))) return await check(from, to)
     if (typeof judgement !== 'string' && judgement.judgement === 'accepted')
-      return results.update({ cursor, latest: 'accepted', until: judgement.period?.until })
+      return results.update({
+        cursor,
+        latest: 'accepted',
+        until: judgement.period?.until,
+        unchecked: uncheckedOf(judgement),
+      })
     if (to - from === 1)
       return results.update({ cursor, barrier: cursor.segment, ...failure(judgement, leadIn, last, results) })
     await check(from, (from + to) >> 1)
@@ -54,6 +60,10 @@ export async function advance(folder: string, results: Results): Promise<void> {
   const hasGrown = at >= 0 && cursor?.segment !== barrier && sizeOf(segments[at] as string) !== cursor?.bytes
   for (let from = hasGrown ? at : at + 1; from < segments.length; from += batchSize)
     await check(from, Math.min(from + batchSize, segments.length))
+}
+
+function uncheckedOf({ notes, unobserved = [] }: Judgement): string[] {
+  return [...notes, ...unobserved].slice(0, maxUnchecked).map(one => one.replace(/\p{Cc}+/gu, ' '))
 }
 
 /** A segment has no event before its first flush, and may have none after a power loss. */

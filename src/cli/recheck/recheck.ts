@@ -17,15 +17,17 @@ const severities = { rejected: 'error', undetermined: 'warning', accepted: 'info
 
 /** `muster recheck run`. Exit codes: 1 while a rejection is not cleared, 2 if the latest records are undetermined, 4 on an error. */
 export async function run(options: RecheckOptions): Promise<number> {
-  const recordings: (RecordingStatus & { readonly folder: string })[] = []
+  const recordings: (RecordingStatus & { readonly folder: string; readonly unchecked: readonly string[] })[] = []
   const isOff = process.env.MUSTER_RECORD === 'off'
   const failed = await forEachRecording(isOff ? [] : options.state, storeFolder, async (folder, results) => {
     await (await import('./advance.ts')).advance(folder, results)
-    recordings.push({ folder, ...recordingStatus(path.basename(folder), results.read()) })
+    const found = results.read()
+    recordings.push({ folder, ...recordingStatus(path.basename(folder), found), unchecked: found.unchecked ?? [] })
   })
-  const lines = recordings.map(
-    one => `${journalPrefix(severities[one.verdict], 1)}${one.folder}: ${verdictText(one)}\n`,
-  )
+  const lines = recordings.flatMap(one => [
+    `${journalPrefix(severities[one.verdict], 1)}${one.folder}: ${verdictText(one)}\n`,
+    ...one.unchecked.map(what => `${journalPrefix('info', 1)}  not checked: ${what}\n`),
+  ])
   const nothing = failed ? '' : `${isOff ? 'Recording is off' : 'Nothing is recorded'}.\n`
   process.stdout.write(
     options.json ? `${JSON.stringify({ version: 1, recordings }, null, 2)}\n` : lines.join('') || nothing,

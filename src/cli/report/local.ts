@@ -15,9 +15,10 @@ import { packageVersion } from '../../spec-loader/project.ts'
 import { recheckFolder, verdictFile } from '../../trace/rechecks.ts'
 import { segmentsIn, segmentsOver, storeFolder } from '../../trace/segments.ts'
 import { foldersIn, stateFolders } from '../shared/stores.ts'
-import { logsOf, tailOf } from './logs.ts'
+import { logsOf, syslogLines, tailOf, whyJournalLacks } from './logs.ts'
 import { type Conceal, concealerOf, maskedCib, maskedConfig } from './masking.ts'
 import { installedConfigs, type ReportOptions } from './options.ts'
+import { recordedIn } from './recorded.ts'
 import type { Member } from './tarball.ts'
 
 const defaults = '/etc/default/muster'
@@ -42,11 +43,16 @@ export async function* localMembers(options: ReportOptions, problems: string[]):
   for (const file of options.config ?? installedConfigs.filter(one => existsSync(one)))
     yield* attempt(file, configOf(file))
   yield* attempt(defaults, ifPresent(defaults, 'default-muster', maskedConfig))
-  for (const [name, read] of logsOf(options))
+  const recorded = options.log ? undefined : recordedIn(states, options)
+  for (const [name, read] of logsOf(options, [...cibs.values()]))
     try {
       const { text, isCut } = await tailOf(read())
       if (isCut) problems.push(`${name} is too long, and lacks its beginning`)
       yield { name, content: conceal(text) }
+      const lack = recorded && name === 'muster.log' ? await whyJournalLacks(recorded, text) : undefined
+      if (lack !== undefined) problems.push(lack)
+      const syslog = lack === undefined ? '' : await syslogLines()
+      if (syslog !== '') yield { name: 'syslog', content: conceal(syslog) }
     } catch (error) {
       problems.push(`${name} could not be read: ${(error as Error).message}`)
     }

@@ -9,13 +9,15 @@ export interface Peer {
   readonly name: string
   /** It is tried if ssh cannot connect to the name. */
   readonly address: string
+  /** It is a node or a satellite. Unlike a ticket member, it cannot share its machine with another. */
+  readonly isNode?: boolean
 }
 
 /** The name of this machine, and the others to collect: those of `--node`, or else all nodes, satellites and booth members. */
 export function peersOf(
   { config, node, local }: ReportOptions,
   problems: string[],
-): { readonly self: string; readonly peers: readonly Peer[] } {
+): { readonly self: string; readonly own?: Peer | undefined; readonly peers: readonly Peer[] } {
   const listed = (config ?? installedConfigs.filter(one => existsSync(one))).flatMap(listedIn)
   const known = listed.filter(one => typeof one !== 'string')
   const own = known.find(isLocal)
@@ -29,8 +31,14 @@ export function peersOf(
   problems.push(...unread.map(why => `${why}, so name the other nodes with --node`))
   return {
     self,
+    own,
     peers: known.filter((one, i) => !isLocal(one) && known.findIndex(other => other.address === one.address) === i),
   }
+}
+
+/** The nodes of another machine's corosync.conf. */
+export function nodesIn(file: string): readonly Peer[] {
+  return existsSync(file) ? listedIn(file).filter(one => typeof one !== 'string') : []
 }
 
 /** The machines of a configuration, or why they are unknown. */
@@ -41,7 +49,11 @@ function listedIn(file: string): readonly (Peer | string)[] {
     const all: readonly { readonly name?: string; readonly address: string }[] | undefined = ring
       ? [...ring.nodes, ...(ring.satellites?.nodes ?? [])]
       : readBoothConf(text, file).conf?.members
-    return all?.map(({ address, name = address }) => ({ name, address })) ?? [`${file} has errors`]
+    return (
+      all?.map(({ address, name = address }) => ({ name, address, ...(ring && { isNode: true }) })) ?? [
+        `${file} has errors`,
+      ]
+    )
   } catch {
     return [`${file} cannot be read`]
   }

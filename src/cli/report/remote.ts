@@ -17,7 +17,10 @@ import type { Peer } from './peers.ts'
 import { outputOf, ProgramFailure } from './programs.ts'
 import type { Member } from './tarball.ts'
 
-interface Fetched extends Collected {
+export interface Fetched extends Collected {
+  /** The name that the machine gives itself, and its corosync.conf. */
+  readonly ownName: string
+  readonly config: string
   readonly members: Iterable<Member>
 }
 
@@ -49,6 +52,8 @@ export async function fetchReport(
     return {
       ...node,
       name: peer.name,
+      ownName: node.name,
+      config: path.join(top, own, 'corosync.conf'),
       problems: [...node.problems, ...unread],
       members: membersIn(path.join(top, own)),
     }

@@ -17,8 +17,9 @@ import { refuse } from '../shared/refuse.ts'
 import { stateFolders } from '../shared/stores.ts'
 import { localMembers, machineId } from './local.ts'
 import type { ReportOptions } from './options.ts'
-import { peersOf } from './peers.ts'
+import { type Peer, peersOf } from './peers.ts'
 import { fetchReport } from './remote.ts'
+import { type Answer, Roll } from './roll.ts'
 import { type Member, tarball } from './tarball.ts'
 
 interface Outcome {
@@ -58,7 +59,7 @@ export async function run(given: ReportOptions): Promise<number> {
   const names = outcome.nodes.map(one => one.name).join(', ')
   if (output !== '-')
     process.stdout.write(
-      `Collected ${names} since ${utcText(options.since)}. Next:\n  muster explain ${shellWord(output)}\n`,
+      `Collected ${names} since ${utcText(options.since)}. Next:\n  muster explain ${shellWord(output)}\nMasking may miss a secret, so read the archive before you share it.\n`,
     )
   return omissions.length > 0 ? 2 : 0
 }
@@ -88,18 +89,25 @@ async function* collect(options: ReportOptions, scratch: string, outcome: Outcom
     for await (const { name, content } of members) yield { name: `${reportTop}/${folder}/${name}`, content }
   }
   const problems: string[] = []
-  const { self, peers } = peersOf(options, problems)
-  if (stateFolders(options.state).length > 0)
-    yield* add({ name: self, machine: machineId(options), problems }, localMembers(options, problems))
+  const { self, own, peers } = peersOf(options, problems)
+  const roll = new Roll(self, peers)
+  if (stateFolders(options.state).length > 0) {
+    const machine = machineId(options)
+    if (own) roll.claim(own, machine)
+    yield* add({ name: self, machine, problems }, localMembers(options, problems))
+  }
   for (let first = 0; first < peers.length; first += connectionsAtOnce) {
     const [batch, folder] = [peers.slice(first, first + connectionsAtOnce), path.join(scratch, 'answers')]
-    for (const one of await Promise.all(
-      batch.map((peer, i) => fetchReport(peer, options, path.join(folder, String(i)))),
-    ))
+    const fetch = (peer: Peer, name: string) => fetchReport(peer, options, path.join(folder, name))
+    const answers = await Promise.all(batch.map((peer, i) => fetch(peer, `${i}`)))
+    for (const [i, peer] of batch.entries()) {
+      const one = await roll.confirm(peer, answers[i] as Answer, byAddress => fetch(byAddress, `${i}.address`))
       if ('why' in one) outcome.unreached.push(one)
       else yield* add(one, one.members)
+    }
     rmSync(folder, { recursive: true, force: true })
   }
+  if (!options.node) outcome.unreached.push(...roll.leftOut())
   if (outcome.nodes.length === 0) throw new Error(omissionsOf(outcome).join('; '))
   const manifest = {
     version: 1,

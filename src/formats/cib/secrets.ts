@@ -1,13 +1,22 @@
 /** Recognises passwords and the like in a CIB by their names, so that messages can leave them out. */
 
 const secretName =
-  /passw|passphrase|secret|credential|community|cookie|(?:api|access|auth|private|account|app|client|consumer|license)[_-]?key|webhook|(?:token|pass|pwd|pw|psk)(?![a-z])/i
+  /passw|passphrase|secret|credential|community|cookie|(?:api|access|auth|private|account|app|client|consumer|license)[_-]?key|webhook|hexadecimal_kg|(?:token|pass|pwd|pw|psk)(?![a-z])/i
 /** These name where a secret is, or whether there is one. */
 const aboutSecret = /(?:file|path|script|dir|timeout|bypass)$/i
+/** The cluster names these counts and scores after a resource, whose name may resemble that of a secret. */
+const ofResource = /^(?:fail-count|last-failure|master)-/
 const noSecret = /^(?:true|false|yes|no|on|off|0|1|lrm:\/\/|\s*)$/i
 
 export function isSecretName(name: string): boolean {
-  return secretName.test(name) && !aboutSecret.test(name)
+  return secretName.test(name) && !aboutSecret.test(name) && !ofResource.test(name)
+}
+
+/** Where the secret begins in the value of this parameter, if it has one. A script that prints a secret may be given it as an argument. */
+export function secretStart(name: string, value: string): number | undefined {
+  if (isSecretName(name)) return 0
+  const isScript = /script$/i.test(name) && secretName.test(name)
+  return isScript ? /^[^\s"']+ +(?=[^\s"'])/.exec(value)?.[0].length : undefined
 }
 
 type Range = readonly [start: number, end: number]
@@ -22,17 +31,24 @@ export function masked(text: string): string {
   return result + text.slice(result.length)
 }
 
+type Parameters = Iterable<readonly [name: string, value: string]>
+
 /** Returns a function that removes the secrets among these parameters from an agent's output. */
-export function concealing(parameters: Iterable<readonly [name: string, value: string]>): (output: string) => string {
-  return output => {
-    if (output === '') return output
-    const secrets = [...parameters]
-      .flatMap(([name, value]) => (isSecretName(name) ? [value] : [...embeddedIn(value)].map(at => value.slice(...at))))
-      .flatMap(spellingsOf)
-      .filter(one => !noSecret.test(one))
-      .sort((a, b) => b.length - a.length)
-    return masked(secrets.reduce((text, secret) => text.replaceAll(secret, '***'), output))
-  }
+export function concealing(parameters: Parameters): (output: string) => string {
+  return output =>
+    output && masked(secretsAmong(parameters).reduce((text, secret) => text.replaceAll(secret, '***'), output))
+}
+
+/** The secrets in the values of these parameters, in each spelling, and the longest first. */
+export function secretsAmong(parameters: Parameters): string[] {
+  return [...parameters]
+    .flatMap(([name, value]) => {
+      const start = secretStart(name, value)
+      return start === undefined ? [...embeddedIn(value)].map(at => value.slice(...at)) : [value.slice(start)]
+    })
+    .flatMap(spellingsOf)
+    .filter(one => !noSecret.test(one))
+    .sort((a, b) => b.length - a.length)
 }
 
 /** The forms in which a secret may be printed: line by line, in a URL, in JSON, and quoted by `set -x`. */
@@ -50,12 +66,11 @@ function* inPairs(text: string): Iterable<Range> {
     if (!value) continue
     const from = value.index + value[0].length
     const rest = tag.slice(from)
-    const secret = tag.startsWith('<recipient')
-      ? isWebhook(rest)
-      : isSecretName(/\sname\s*=\s*["']?([\w.-]*)/.exec(tag)?.[1] ?? '')
-    if (!secret) continue
+    const name = tag.startsWith('<recipient') ? undefined : (/\sname\s*=\s*["']?([\w.-]*)/.exec(tag)?.[1] ?? '')
+    const secret = name === undefined ? (isWebhook(rest) ? 0 : undefined) : secretStart(name, rest)
+    if (secret === undefined) continue
     const end = value[1] ? rest.search(`${value[1]}(?:\\s*/>|>\\s*<|\\s+(?:id|name|description)\\s*=)`) : -1
-    yield [start + from, start + from + (end < 0 ? rest.search(/$/m) : end)]
+    yield [start + from + secret, start + from + (end < 0 ? rest.search(/$/m) : end)]
   }
 }
 
@@ -64,16 +79,20 @@ export function isWebhook(recipient: string): boolean {
   return /^https?:\/\//i.test(recipient)
 }
 
-/** `password=…` as in commands, connection strings and mount options; `--password …`; and `scheme://user:…@`. */
+/** `password=…` as in commands, connection strings and mount options; `--password …`; `"password": …`; and the `unnamed`. */
 function* embeddedIn(text: string): Iterable<Range> {
-  const names = /(?<![\w.-])(?:([\w.-]{1,80}) ?= ?|(--[\w-]{1,80}) )/g
+  const names = /(?<![\w.-])(?:([\w.-]{1,80}) ?= ?|(--[\w-]{1,80}) |"([\w.-]{1,80})" ?: ?(?="))/g
   const value = /"((?:[^"\\\n]|\\.){0,9999})|'([^'\n]*)|(?:[^\s"\\]|\\.){1,9999}/y
   for (let name = names.exec(text); name; name = names.exec(text)) {
-    if (!isSecretName(name[1] ?? name[2] ?? '')) continue
+    const key = name[1] ?? name[2] ?? name[3] ?? ''
+    if (!secretName.test(key)) continue
     value.lastIndex = names.lastIndex
     const found = value.exec(text)
     if (!found) continue
-    const secret = found[1] ?? found[2] ?? found[0]
+    const whole = found[1] ?? found[2] ?? found[0]
+    const from = secretStart(key, whole)
+    if (from === undefined) continue
+    const secret = whole.slice(from)
     const start = value.lastIndex - secret.length
     names.lastIndex = value.lastIndex
     if (noSecret.test(secret)) continue
@@ -87,9 +106,20 @@ function* embeddedIn(text: string): Iterable<Range> {
       yield [index + all.length - secret.length, index + all.length]
 }
 
-/** Each pattern ends with the secret: in a URL, or in a command with which setup scripts set hacluster's password. */
+const snmpOption = String.raw`(?:-l ?auth|-a ?(?:MD5|SHA)|-x ?(?:DES|AES)|-v ?3\b|trap_options)`
+
+/** Each pattern ends with the secret: in a URL, in a header, or in the options of a well-known program. */
 const unnamed: readonly RegExp[] = [
-  /:\/\/[^\s:/@]{0,200}:([^\s/]{1,500})(?=@)/g,
+  /:\/\/[^\s:/@]{0,200}:(?!\d{1,5}\/)([^\s"<>]{1,500})(?=@)/g,
+  /\bhttps?:\/\/(?=[^\s"'<>]{0,200}hook)[^\s/"'<>]{1,200}\/([^\s"'<>]{8,500})/gi,
+  /\b(?:Bearer|Authorization: Basic) ([\w.~+/=-]{6,4000})/g,
+  /\buser(?:name)?=[^\s,%"']{1,200}%([^\s,"']{1,200})/g,
+  /(?<![^\s"'=])(?:-u ?|--user[ =])["']?(?!\d+:)[^\s:"']{1,200}:(?!\/\/)([^\s"']{1,200})/g,
+  /(?<![^\s"'])-p(?<=(?:\b(?:mysql|mariadb|sshpass)|(?<![^\s"'])-u)[^\n]{0,200})(?!\d+\b)([^\s"']{1,200})/g,
+  new RegExp(
+    String.raw`(?<![^\s"'=])-[AX] ?(?:(?<=${snmpOption}[^\n]{0,200})|(?=[^\n]{0,200}${snmpOption}))([^\s"']{1,200})`,
+    'g',
+  ),
   /\becho ([^\n]{1,200}?)(?= ?\| ?(?:sudo )?(?:ch)?passwd\b)/g,
   / auth [^\n]{0,200}?-p ("[^"\n]{0,200}"|'[^'\n]{0,200}'|\S+)/g,
 ]

@@ -4,6 +4,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { QuorumAnswer } from '../groups/quorum.ts'
 import type { Host } from '../host/host.ts'
 import type { Log } from '../host/log.ts'
+import type { Witness } from '../host/witness.ts'
 import { type Authkey, readAuthkeys } from '../ring/authkey.ts'
 import type { KnetSettings } from '../ring/knet/settings.ts'
 import type { Transport } from '../ring/udp.ts'
@@ -67,6 +68,7 @@ interface ReloadParts<Nodes> {
   readonly configure: Host['configure']
   readonly command: (signal: Named) => QuorumAnswer
   readonly log: Log
+  readonly witness?: Witness | undefined
 }
 
 /** A reload reads all files and binds new links before it changes anything. votequorum is always notified, and can veto it. */
@@ -108,6 +110,7 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
       return prepared.refused
     }
     const { next, keys, links } = prepared
+    parts.witness?.reread(next.source.text)
     const refused = notifyVotequorum(next.settings, true)
     if (refused !== undefined) {
       await links?.abandon()

@@ -7,6 +7,7 @@ import { awaitWithTimeout } from '../host/clock.ts'
 import { type Host, PortError } from '../host/host.ts'
 import type { Log } from '../host/log.ts'
 import type { Request } from '../protocol/request.ts'
+import { witnessedClients } from './client-witness.ts'
 import { diskReports } from './disk-reports.ts'
 import { type RecorderOptions, recorders } from './recorders.ts'
 import { tryToReport } from './reporting.ts'
@@ -140,7 +141,15 @@ export async function startDaemon(
       void finish('halted')
     }
     const made: ServedHost = {
-      ...openHost(node, given, { ...options, system, recorder, disks, serve: serveOwn, onHalt }),
+      ...openHost(node, given, {
+        ...options,
+        system,
+        recorder,
+        origin: traces.origin(),
+        disks,
+        serve: serveOwn,
+        onHalt,
+      }),
       remove: async () => {
         made.freeze()
         unstarted.delete(made)
@@ -206,8 +215,7 @@ export async function startDaemon(
       serve,
       host,
       startHosts,
-      sendLine: control.sendLine,
-      deliver: control.deliver,
+      ...witnessedClients(control, traces.witnesses),
     })
   } catch (error) {
     await finish('halted')

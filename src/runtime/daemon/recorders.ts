@@ -1,15 +1,17 @@
+import { createHash } from 'node:crypto'
 import path from 'node:path'
+import { observationsVersion } from '../../trace/format.ts'
+import type { Origin } from '../../trace/record.ts'
 import { storeFolder } from '../../trace/segments.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import { realFiles } from '../host/files.ts'
 import type { Log } from '../host/log.ts'
 import type { Ports } from '../host/ports.ts'
-import { segmentFiles } from '../host/segment-files.ts'
 import { openRotating } from '../host/trace-rotation.ts'
 import { TraceStore } from '../host/trace-store.ts'
 import { Witness } from '../host/witness.ts'
 import type { Service } from './service.ts'
-import type { System } from './system.ts'
+import { realRecording, type System } from './system.ts'
 import { traceVerdicts } from './trace-verdicts.ts'
 
 export interface RecorderOptions {
@@ -32,10 +34,12 @@ export interface Recorders extends Service {
     name: string | undefined,
     trace: string | undefined,
   ) => RecorderPorts & { readonly close: () => Promise<unknown> }
+  readonly origin: () => Origin
+  /** Those of the open recordings. */
+  readonly witnesses: ReadonlySet<Witness>
 }
 
 const writeTimeoutMs = 10_000
-const traceTime = (): number => performance.timeOrigin + performance.now()
 
 export function recorders(
   {
@@ -45,8 +49,11 @@ export function recorders(
     traceSecrets,
     traceLimit,
   }: RecorderOptions & { readonly folder: string; readonly log: Log },
-  { clock, files }: System,
+  { clock, files, recording }: System,
 ): Recorders {
+  const { clock: ownClock, segmentFiles, clockName } = recording ?? realRecording
+  const traceTime = ownClock.now
+  const witnesses = new Set<Witness>()
   let stores: readonly TraceStore[] = []
   const verdicts = traceVerdicts(folder, clock, log, () => stores.find(one => one.suspended)?.suspended)
 
@@ -57,19 +64,31 @@ export function recorders(
     const own = path.join(storeFolder(folder), name === undefined ? 'node' : `ticket.${encodeURIComponent(name)}`)
     const store = new TraceStore({ files: segmentFiles(own, limit), clock, traceTime, log, limit })
     stores = [...stores, store]
-    verdicts.watch(path.basename(own))
+    if (!recording) verdicts.watch(path.basename(own))
     return store
   }
 
+  /** A pause between the readings of the two clocks would shift the result, so the middle one of three is taken. */
+  function origin(): Origin {
+    const [, zero = 0] = [1, 2, 3].map(() => Math.round(traceTime() - clock.now())).sort((a, b) => a - b)
+    const name = clockName()
+    const id = createHash('sha256').update(name).digest('hex').slice(0, 16)
+    return { observes: observationsVersion, ...(name !== '' && { clock: { id, zero } }) }
+  }
+
   return {
+    origin,
+    witnesses,
     open: (name, trace) => {
       const suspension = { now: clock.now, log: (text: string) => log('trace', text, 'warning') }
       const file =
         trace === undefined ? undefined : openRotating(trace, traceSecrets ? 'clear' : 'hidden', traceLimit, suspension)
       const store = storeLimit === undefined ? undefined : openStore(name, storeLimit)
-      const witness = (file || store) && files === realFiles ? new Witness() : undefined
+      const witness = (file || store) && (recording || files === realFiles) ? new Witness(ownClock) : undefined
+      if (witness) witnesses.add(witness)
       const close = async (): Promise<void> => {
         closers.delete(close)
+        if (witness) witnesses.delete(witness)
         await Promise.all([file, store, witness].map(one => one?.close()))
         stores = stores.filter(one => one !== store)
       }

@@ -2,7 +2,9 @@ import type { AwaitSave } from '../../../gen/totem/saves.ts'
 import { random } from '../../core/random.ts'
 import type { Node, NodeStep } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
+import { recordedLines } from '../../trace/conf-lines.ts'
 import type { SaveOrder } from '../../trace/format.ts'
+import type { Origin } from '../../trace/record.ts'
 import { signalDispatcher } from '../groups/listeners.ts'
 import { backgroundSaves, type Disk } from '../host/background-saves.ts'
 import { createHost, type Host } from '../host/host.ts'
@@ -23,6 +25,8 @@ export interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<Sto
   readonly folder?: string
   readonly trace?: string
   readonly saves: SaveOrder
+  /** The text of the corosync.conf from which the node was configured. */
+  readonly file?: string | undefined
 }
 
 export interface ServedHost extends Host, Pick<Ports, 'witness'> {
@@ -40,6 +44,7 @@ interface Surroundings {
   readonly seed: number
   readonly system: System
   readonly recorder: RecorderPorts
+  readonly origin: Origin
   readonly disks: DiskReports
   readonly serve: ServedHost['serve']
   readonly onHalt: (why: Error) => void
@@ -47,8 +52,8 @@ interface Surroundings {
 
 /** Opens the store of one host of a daemon, and connects the host to it, to its traces and to its services. */
 export function openHost(node: Node, options: HostOptions, around: Surroundings): Omit<ServedHost, 'remove'> {
-  const { folder = around.folder, send, multicast, saves: order } = options
-  const { recorder, disks, onHalt } = around
+  const { folder = around.folder, send, multicast, saves: order, file } = options
+  const { recorder, origin, disks, onHalt } = around
   const { clock, files } = around.system
   const [{ stack }, { witness }] = [node, recorder]
   const store = openStore(folder, stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })
@@ -75,6 +80,7 @@ export function openHost(node: Node, options: HostOptions, around: Surroundings)
     incarnation,
     changes: true,
     saves: order,
+    origin: witness && { ...origin, ...(file && { file: recordedLines(file) }) },
     onHalt,
     ...(state && { kept: state }),
   })

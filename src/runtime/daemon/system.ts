@@ -1,7 +1,9 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, readlinkSync } from 'node:fs'
 import { ask, openControl } from '../control/control.ts'
 import { type Clock, realClock } from '../host/clock.ts'
 import { type Files, realFiles } from '../host/files.ts'
+import { segmentFiles } from '../host/segment-files.ts'
+import { ownClock, type WitnessClock } from '../host/witness.ts'
 import type { KnetOptions } from '../ring/knet/transport.ts'
 import type { OpenLinks } from '../ring/tls/links.ts'
 import { openUdp, type Transport } from '../ring/udp.ts'
@@ -18,6 +20,15 @@ export interface System {
   readonly ask: typeof ask
   /** Identifies the current boot of the machine. It is empty if the system provides no such id. */
   readonly bootId: () => string
+  /** Without it, the traces are those of the real machine. */
+  readonly recording?: RecordingSystem
+}
+
+export interface RecordingSystem {
+  readonly clock: WitnessClock
+  readonly segmentFiles: typeof segmentFiles
+  /** Equal for the processes that share a monotonic clock, and empty if that is not known. */
+  readonly clockName: () => string
 }
 
 /** Most daemons never load TLS. */
@@ -32,6 +43,16 @@ function bootId(): string {
     return ''
   }
 }
+
+function clockName(): string {
+  try {
+    return bootId() && `${bootId()} ${readlinkSync('/proc/self/ns/time')}`
+  } catch {
+    return bootId()
+  }
+}
+
+export const realRecording: RecordingSystem = { clock: ownClock, segmentFiles, clockName }
 
 export const realSystem: System = {
   clock: realClock,

@@ -19,6 +19,7 @@ import { key, type Value } from '../../core/value.ts'
 import { encodeConfigure, reconfigured } from '../../trace/configure.ts'
 import type { OutsideInput } from '../../trace/events.ts'
 import type { SaveOrder } from '../../trace/format.ts'
+import type { Origin } from '../../trace/record.ts'
 import type { Ports } from './ports.ts'
 import { recordingOf } from './recording.ts'
 
@@ -73,6 +74,7 @@ interface HostOptions {
   readonly model?: string
   /** Set by a daemon, whose ports save in the background. It gets every error through `onHalt`, so that it can close its traces. */
   readonly saves?: SaveOrder
+  readonly origin?: Origin | undefined
   readonly onHalt: (why: Error) => void
   /** Called instead of a step if `await` defers the message. The caller must deliver it again later. */
   readonly onDeferred?: ((readsTimer: boolean) => void) | undefined

@@ -2,8 +2,18 @@
  * Collects what a node really does, for its traces. The code that makes a system call reports it here, whatever the host asked for, so
  * that `muster conform` can compare the two. A report belongs to the save or send whose code is running.
  */
+import { AsyncLocalStorage } from 'node:async_hooks'
 import type { Named, NodeId } from '../../core/machine.ts'
-import { type FileCall, type Observation, type PlanError, type Spawn, stateChecksum } from '../../trace/observations.ts'
+import { recordedLines } from '../../trace/conf-lines.ts'
+import {
+  type FileCall,
+  type Observation,
+  type PlanError,
+  type Spawn,
+  stateChecksum,
+  type TicketWrite,
+  withDelivery,
+} from '../../trace/observations.ts'
 
 let saving: { readonly kind: 'save'; readonly calls: FileCall[]; state?: string } | undefined
 let reached: NodeId[] | undefined
@@ -28,28 +38,66 @@ export function witnessSent(to: NodeId): void {
   reached?.push(to)
 }
 
+/** `until` is the end of a lease on the machine's monotonic clock. */
+type TicketCall = Pick<TicketWrite, 'ticket' | 'state'> & { readonly until?: number | null }
+const writing = new AsyncLocalStorage<(call: TicketCall) => void>()
+
+/** A command or a request that changes a ticket is about to be given to the site's cluster. */
+export function witnessTicket(call: TicketCall): void {
+  writing.getStore()?.(call)
+}
+
+/** The time of the traces, and a timer that keeps no process alive. `every` returns the function that cancels it. */
+export interface WitnessClock {
+  readonly now: () => number
+  readonly every: (ms: number, tick: () => void) => () => void
+}
+
+export const ownClock: WitnessClock = {
+  now: () => performance.timeOrigin + performance.now(),
+  every: (ms, tick) => {
+    const timer = setInterval(tick, ms).unref()
+    return () => clearInterval(timer)
+  },
+}
+
+/** The functions that note what becomes of an agent's process. */
+export interface ProcessWitness {
+  readonly exited: (code: number | null) => void
+  readonly survived: (count: number) => void
+}
+
 /** A stall is noticed if it delays a tick by `shortestPauseMs`. */
 const tickMs = 250
 const shortestPauseMs = 100
 const longestError = 300
 
-/** The observations of one host. It uses the real clock directly, since the host's timers are among the things observed. */
+/** The observations of one host. It has a clock of its own, since the host's timers are among the things observed. */
 export class Witness {
   #seen: Observation[] = []
   #processes = 0
   #planError: PlanError | undefined
   /** Any time after this, until the next tick, belongs to a pause that is yet to be noted. */
-  #expectedAt = performance.now() + tickMs
-  readonly #ticker = setInterval(() => {
-    this.#notePause()
-    this.#expectedAt = performance.now() + tickMs
-  }, tickMs).unref()
+  #expectedAt: number
+  #deliveries: { readonly kind: 'deliveries'; count: number; checksum: number } | undefined
+  readonly #clock: WitnessClock
+  readonly close: () => void
+
+  constructor(clock: WitnessClock = ownClock) {
+    this.#clock = clock
+    this.#expectedAt = clock.now() + tickMs
+    this.close = clock.every(tickMs, () => {
+      this.#notePause()
+      this.#expectedAt = clock.now() + tickMs
+    })
+  }
 
   /** Returns the observations since the last call. */
   take(): readonly Observation[] {
     this.#notePause()
     const seen = this.#seen
     this.#seen = []
+    this.#deliveries = undefined
     return seen
   }
 
@@ -92,11 +140,35 @@ export class Witness {
     this.#seen.push(dropped.length > 0 ? { kind: 'send', message, to, dropped } : { kind: 'send', message, to })
   }
 
-  /** Returns the function that notes the exit of the process. */
-  spawned(spawn: Omit<Spawn, 'kind' | 'process'>): (code: number | null) => void {
+  spawned(spawn: Omit<Spawn, 'kind' | 'process' | 'time'>): ProcessWitness {
     const process = this.#processes++
-    this.#seen.push({ kind: 'spawn', process, ...spawn })
-    return code => void this.#seen.push({ kind: 'exit', process, code })
+    this.#seen.push({ kind: 'spawn', process, ...spawn, time: Math.round(this.#clock.now()) })
+    return {
+      exited: code => void this.#seen.push({ kind: 'exit', process, code }),
+      survived: count => void this.#seen.push({ kind: 'survivors', process, count }),
+    }
+  }
+
+  /** Observes the calls of `witnessTicket` that `write` makes. `now` reads the machine's monotonic clock. */
+  ticketWrite<T>(now: () => number, write: () => T): T {
+    return writing.run(({ ticket, state, until }) => {
+      const lease = typeof until === 'number' ? Math.floor(until - now()) : until
+      this.#seen.push({ kind: 'ticket', ticket, state, ...(lease !== undefined && { lease }) })
+    }, write)
+  }
+
+  delivered(client: number, node: NodeId, pid: number, bytes: number): void {
+    if (!this.#deliveries) {
+      this.#deliveries = { kind: 'deliveries', count: 0, checksum: 0 }
+      this.#seen.push(this.#deliveries)
+    }
+    this.#deliveries.count++
+    this.#deliveries.checksum = withDelivery(this.#deliveries.checksum, client, node, pid, bytes)
+  }
+
+  /** A reload has read this corosync.conf. */
+  reread(text: string): void {
+    this.#seen.push({ kind: 'file', text: recordedLines(text) })
   }
 
   /** To be called after a step has been computed, and before it is recorded. */
@@ -110,12 +182,8 @@ export class Witness {
     return taken
   }
 
-  close(): void {
-    clearInterval(this.#ticker)
-  }
-
   #notePause(): void {
-    const ms = Math.floor(performance.now() - this.#expectedAt)
+    const ms = Math.floor(this.#clock.now() - this.#expectedAt)
     if (ms < shortestPauseMs) return
     this.#expectedAt += ms
     this.#seen.push({ kind: 'pause', ms })

@@ -82,6 +82,7 @@ export async function startLive(given: LiveOptions): Promise<Live> {
     host = daemon.host(node, {
       ...sendPorts(transport, parent),
       saves: 'awaited',
+      file: options.configuration?.first.source.text,
       ...(lost && { onDamage: lost.onDamage }),
       ...(options.members && {
         adapt: withCurrentCib,

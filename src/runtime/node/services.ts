@@ -77,6 +77,7 @@ export function ringNode(parts: NodeParts, { watchdog, configuration }: Watchdog
       transport,
       configure: host.configure,
       command: quorum.command,
+      witness: host.witness,
       objection: next =>
         whyNotUnlisted(node, host.state(), next.satellites?.file, parent?.listing().file) ??
         whyNotRenamed(node, host.state(), nodelistOf(next).names),

@@ -1,18 +1,24 @@
 import path from 'node:path'
+import type { ControllerState } from '../../../gen/cluster/controller.ts'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { Untrusted } from '../../os/trust.ts'
 import { controlPath } from '../control/control.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
+import { reporting, tryToReport } from '../daemon/reporting.ts'
 import type { Service } from '../daemon/service.ts'
+import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { severityOfAgentLine } from './agents/agent-log.ts'
 import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import type { Member } from './cluster.ts'
+import { machineState } from './machines.ts'
 import { patienceOf } from './patience.ts'
 import { planLimitsOf } from './planning/limits.ts'
 import { checkPlanCost, storedCostWarnings } from './planning/plan-cost.ts'
 import type { Planner } from './planning/planner.ts'
 import { createResources, type WithTools } from './resources.ts'
+import { expectedCalls } from './second-reading/expected-calls.ts'
 
 export interface ResourceServiceOptions {
   readonly folder: string
@@ -49,16 +55,19 @@ export function resourceService(
     log('agent', `agents cannot run crm_attribute and the other tools: ${(error as Error).message}`, 'error')
   }
   const nodes = path.dirname(path.resolve(folder))
+  const cluster = (): Cluster => (machineState(node, state(), 'Controller') as ControllerState).replica.cluster
+  const expected = witness && expectedCalls(cluster)
   const executor = createExecutor({
     system,
     witness,
+    compare: expected && ((action, program) => tryToReport(log, () => expected.compare(action, program))),
     nodes,
     tools,
     state: path.resolve(folder),
     inFlight: path.join(folder, 'in-flight'),
     log: text => log('agent', text, severityOfAgentLine(text)),
   })
-  return createResources({
+  const resources = createResources({
     node,
     patience: () => patienceOf(configured()),
     checkCost: (cib, current) => checkPlanCost(cib, planLimitsOf(configured()), current, planner),
@@ -75,4 +84,6 @@ export function resourceService(
     stop: daemon.stop,
     withTools,
   })
+  // An agent may start within the handler of its signal, so the expectation comes first.
+  return expected ? { ...resources, ...combineListeners([reporting<Listener>(log, expected), resources]) } : resources
 }

@@ -62,7 +62,8 @@ export function cibCalls(ticket: string, host: ServedHost, { cib, clock, log }: 
     try {
       if (needsSave(entry) && !(await awaitWithTimeout(clock, saveTimeout, savedOn(host.disk))))
         throw new Error('the grant is not saved yet')
-      outcome = await cib().write(ticket, grant)
+      const call = (): Promise<WriteOutcome> => cib().write(ticket, grant)
+      outcome = await (host.witness?.ticketWrite(clock.now, call) ?? call())
     } catch (error) {
       cause = (error as Error).message
     }

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process'
 import { rec } from '../../core/value.ts'
 import { limits, readXml } from '../../formats/cib/xml.ts'
 import type { Cib, Grant } from './cib.ts'
+import { witnessCommand } from './observed.ts'
 
 const timeoutMs = 20_000
 /** The exit codes of crm_ticket for an unknown ticket, in Pacemaker 1 and 2. */
@@ -51,6 +52,7 @@ export async function queryTicket(command: string, ticket: string): Promise<Read
 /** Rejects with the first line of stderr, unless the exit code is 0 or `accepted`. */
 export function outputOf(command: string, args: readonly string[], accepted: readonly unknown[] = []): Promise<string> {
   const options = { timeout: timeoutMs, killSignal: 'SIGKILL', maxBuffer: limits.characters } as const
+  witnessCommand(args)
   return new Promise((resolve, reject) => {
     execFile(command, args, options, (error, stdout, stderr) => {
       if (!error || accepted.includes(error.code)) resolve(stdout)

@@ -4,6 +4,7 @@ import { controlPath } from '../control/control.ts'
 import { readShutdown } from '../daemon/departure-record.ts'
 import type { System } from '../daemon/system.ts'
 import type { Cib, Survey } from './cib.ts'
+import { witnessRequest } from './observed.ts'
 
 /** The answer to `resources-site`. Nodes of earlier releases leave out the optional fields. */
 type SiteAnswer = Omit<Survey, 'partition'> & {
@@ -42,6 +43,7 @@ export function nodeCib(
       const lease =
         state === 'revoked' ? { granted: false } : { granted: true, ...(Number.isFinite(until) && { until }) }
       const request = { do: 'resources-ticket', ticket, ...lease, ...(state === 'standby' && { standby: true }) }
+      witnessRequest(request)
       try {
         const { stopped } = (await ask(control, request, timeoutMs)) as { readonly stopped?: boolean }
         return rec({ kind: 'NodeWrote' as const, stopped: stopped === true })

@@ -1,5 +1,6 @@
 import path from 'node:path'
 import type { Clock } from '../../runtime/host/clock.ts'
+import type { ProcessWitness } from '../../runtime/host/witness.ts'
 import type { AgentSystem, Outcome, Program, RunControl } from '../../runtime/resources/agents/program.ts'
 import { fenceAgent } from './fence-agent.ts'
 import { type Behaviour, resourceAgent } from './resource-agent.ts'
@@ -19,7 +20,8 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
     find: ([root = ''], ...names) => ({ root, file: [root, ...names].join('/') }),
     spawn: async (program, control) => {
       if (control.signal.aborted || !process.alive) return { kind: 'cancelled', stuck: false }
-      return run(world, process, control, behaviourOf(program, control.until - clock.now()))
+      const timeout = control.until - clock.now()
+      return run(world, process, control, behaviourOf(program, timeout), control.witness?.(program, timeout))
     },
   }
 
@@ -35,6 +37,7 @@ function run(
   process: Process,
   control: RunControl,
   { recurring, faultyResource, instance, isStop, isProbe = false, steps, interrupted }: Behaviour,
+  witness: ProcessWitness | undefined,
 ): Promise<Outcome> {
   const { machine } = process
   const { clock } = control.system
@@ -55,7 +58,10 @@ function run(
       if (!recurring) machine.busyAt = world.clock.now()
       cancelTimeout()
       control.signal.removeEventListener('abort', cancel)
-      whenRunning(process, () => resolve(outcome))
+      whenRunning(process, () => {
+        witness?.exited(outcome.kind === 'exited' ? outcome.code : null)
+        resolve(outcome)
+      })
     }
     function proceed(): void {
       if (!machine.agents.has(agent)) return

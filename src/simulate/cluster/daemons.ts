@@ -149,10 +149,12 @@ function optionsOf(
   peers: ReadonlyMap<NodeId, Machine>,
 ): DaemonOptions & { readonly system: System } {
   const { machine, unit } = process
+  const system = systemOf(world, process, peers)
   return {
     folder: folders[unit],
     seed: machine.r.next(),
-    system: systemOf(world, process, peers),
+    system,
+    ...world.equip?.(process, system),
     log: (event, text) => {
       if (!process.alive) return
       world.log(unit === 'node' ? machine.name : `${machine.name} booth`, text)

@@ -3,6 +3,7 @@ import { List, mapOf, rec } from '../../core/value.ts'
 import { configureNode, type MachineConfig } from '../../runtime/control/configure.ts'
 import { type Daemon, type DaemonOptions, startDaemon } from '../../runtime/daemon/daemon.ts'
 import type { System } from '../../runtime/daemon/system.ts'
+import { createGroups } from '../../runtime/groups/groups.ts'
 import { remoteService } from '../../runtime/resources/remote/service.ts'
 import { remoteMachines, satelliteMachines } from '../../spec-loader/stacks.ts'
 import { agentsOf } from './agents.ts'
@@ -66,6 +67,7 @@ export function startSimulatedSatellite(
           host.sendSignal(rec({ kind: 'LeaveParent' }))
         })
       host.serve([{ shutdown, handlerFor: kind => (kind === 'ParentLeft' ? () => left() : undefined) }])
+      host.serve([createGroups({ sendSignal: host.sendSignal, sendLine: daemon.sendLine, deliver: daemon.deliver })])
       const agents = agentsOf(world, process, daemon.system.clock)
       if (site) host.serve([remoteService(daemon, host, { folder: options.folder, agents })])
     },

@@ -2,7 +2,8 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { type Random, random } from '../../core/random.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { ControlHandlers } from '../../runtime/control/control.ts'
-import type { Daemon, Exit } from '../../runtime/daemon/daemon.ts'
+import type { Daemon, DaemonOptions, Exit } from '../../runtime/daemon/daemon.ts'
+import type { System } from '../../runtime/daemon/system.ts'
 import type { Host } from '../../runtime/host/host.ts'
 import { type SimClock, simClock } from '../sim-clock.ts'
 import { roughLinks, type SimNet, simNet } from '../sim-net.ts'
@@ -22,6 +23,8 @@ import {
 
 /** The true state of the simulated machines in one run, as opposed to the state that the daemons believe them to have. */
 export interface World {
+  /** Adds to the options of each daemon, for example so that it records its traces. */
+  equip?: (process: Process, system: System) => Pick<DaemonOptions, 'storeLimit'> & { readonly system: System }
   /** The booth.conf of the last edit. */
   wantedBoothFile?: string
   readonly setup: Setup

@@ -24,7 +24,7 @@ const [done, cancelled, timedOut] = [0, 1, 2]
 /** The exit codes that say in which state a resource is. The node itself may refuse a call with any other. */
 const stateCodes = [0, 7, 8, 190, 191]
 /** The runtime asks these of agents by itself. */
-const queries = ['meta-data', 'validate-all', 'list', 'status']
+export const queries: readonly string[] = ['meta-data', 'validate-all', 'list', 'status']
 export const fenceTasks: readonly string[] = ['reboot', 'off', 'on']
 /** After its timeout, a call may wait for a process that does not die, and for the agent's metadata. */
 const graceMs = 60_000
@@ -111,11 +111,11 @@ export function agentRules(running: readonly Job[], now: Readonly<Moment>, tally
   }
 }
 
-function nameOf(resource: string, task: string, interval: number): string {
+export function nameOf(resource: string, task: string, interval: number): string {
   return `${task} of ${resource}${interval > 0 ? ` (every ${interval} ms)` : ''}`
 }
 
-function nameOfJob({ name, number, task, interval }: Job): string {
+export function nameOfJob({ name, number, task, interval }: Job): string {
   return nameOf(number === null ? name : `${name}:${number}`, task === 'settle' ? 'stop' : task, interval)
 }
 

@@ -1,12 +1,18 @@
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import type { VotequorumConfig } from '../../../../gen/votequorum/votequorum.ts'
 import type { List, SortedMap, Value } from '../../../../src/core/value.ts'
 import type { Event, Header } from '../../../../src/trace/format.ts'
 import type { Opened } from '../incarnation.ts'
+import { configOf } from '../machine-config.ts'
 import { agentRules } from './agents.ts'
+import { configuredCallRules } from './configured-calls.ts'
+import { deliveryRules } from './deliveries.ts'
 import { fenceRules } from './fence-agents.ts'
 import { outputRules } from './outputs.ts'
 import { planRules } from './plans.ts'
 import { countPause, type Fault, type Moment, type RuleChecker, type Taken, type Tally } from './rules.ts'
+import { settingRules } from './settings.ts'
+import { ticketRules } from './tickets.ts'
 import { timerRules } from './timers.ts'
 
 /** Applies the rules of `rules.ts` to one stretch of a trace. */
@@ -21,9 +27,15 @@ export function isSimulated({ observed, model }: Header, time: number): boolean 
   return !observed && model !== undefined && time < 1e11
 }
 
-export function runtimeChecker(opened: Opened, time: number, tally: Tally): RuntimeChecker {
+/** `uncompared` gets the resources with an agent call whose parameters could not be compared with the CIB. */
+export function runtimeChecker(
+  opened: Opened,
+  time: number,
+  tally: Tally,
+  uncompared: Set<string> = new Set(),
+): RuntimeChecker {
   const now: Moment = { time, previous: time, awake: time }
-  const checkers = isSimulated(opened.header, time) ? [] : checkersOf(opened, now, tally)
+  const checkers = isSimulated(opened.header, time) ? [] : checkersOf(opened, now, tally, uncompared)
   let paused = 0
   return {
     check: ({ time, input, seen = [] }, taken) => {
@@ -39,7 +51,7 @@ export function runtimeChecker(opened: Opened, time: number, tally: Tally): Runt
       for (const checker of checkers) {
         for (const one of seen) fault = firstOf(fault, checker.saw?.(one))
         if (taken) fault = firstOf(fault, checker.took(taken))
-        if (input.kind === 'stop') fault = firstOf(fault, checker.stopped?.())
+        if (input.kind === 'stop' && input.error === undefined) fault = firstOf(fault, checker.stopped?.())
       }
       return fault
     },
@@ -49,10 +61,23 @@ export function runtimeChecker(opened: Opened, time: number, tally: Tally): Runt
 
 const firstOf = (one: Fault | undefined, other: Fault | undefined): Fault | undefined => one ?? other
 
-function checkersOf({ header, node: { stack }, snapshot }: Opened, now: Moment, tally: Tally): RuleChecker[] {
+function checkersOf(
+  { header, node, snapshot }: Opened,
+  now: Moment,
+  tally: Tally,
+  uncompared: Set<string>,
+): RuleChecker[] {
+  const { stack } = node
+  const has = (name: string): boolean => header.observes !== undefined && stack.machines.some(one => one.name === name)
   if (!header.observed) return [timerRules(false, now, tally)]
   const isDaemon = header.model === undefined
-  const ofHost = [outputRules(stack, header, now, tally), timerRules(true, now, tally)]
+  const ofHost = [
+    outputRules(stack, header, now, tally),
+    timerRules(true, now, tally),
+    ...(has('Votequorum') ? [settingRules(header, configOf(node, 'Votequorum') as VotequorumConfig)] : []),
+    ...(has('Cpg') ? [deliveryRules()] : []),
+    ...(has('TicketWriter') ? [ticketRules(has('ManualTicket'))] : []),
+  ]
   if (!isDaemon || !stack.machines.some(one => one.name === 'Executor')) return ofHost
   const valuesOf = (machine: string, field: string): readonly unknown[] => {
     const state = snapshot?.[stack.machines.findIndex(one => one.name === machine)] ?? {}
@@ -64,5 +89,6 @@ function checkersOf({ header, node: { stack }, snapshot }: Opened, now: Moment, 
     ...ofHost,
     agentRules(running, now, tally),
     fenceRules(valuesOf('Fencer', 'attempts').length > 0, tally),
+    ...(has('Executor') ? [configuredCallRules(now, uncompared)] : []),
   ]
 }

@@ -17,9 +17,14 @@ export const rules = {
   sent: 'The transport gets the messages of each step, in order, and no others.',
   received: 'A received message was sent. Over an ordered link it arrives once, and in order.',
   agentCalled: 'An agent runs only for a call of the spec, with its action and its resource or target.',
+  agentInput: 'An agent gets the parameters and the plug that the CIB has for it.',
+  agentDelay: 'An agent starts after its configured delay.',
   agentResult: 'Each call gets one result, which is the one that its process gave.',
-  agentTimeout: 'A call neither times out early nor outlasts its timeout.',
+  agentTimeout: 'A call has its configured timeout, does not time out early, and leaves no process beyond it.',
   planned: 'A plan fails only if it fails in the replay too.',
+  ticketWritten: "A site's CIB is told what the spec writes of a ticket, with no longer lease.",
+  delivered: 'The clients are given the group messages of each step, in order, and no others.',
+  asConfigured: 'The settings that decide quorum are those of the recorded corosync.conf.',
 } as const
 
 export interface Fault {

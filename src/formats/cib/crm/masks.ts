@@ -1,4 +1,4 @@
-import { isSecretName, isWebhook, masked } from '../secrets.ts'
+import { isWebhook, masked, secretStart } from '../secrets.ts'
 import { descendants } from '../text/elements.ts'
 import { type Element, within } from '../xml.ts'
 
@@ -9,20 +9,31 @@ export const mask = '******'
 export function maskedValueOf({ name, attributes }: Element): string | undefined {
   const { value } = attributes
   if (!value || (name !== 'nvpair' && name !== 'recipient')) return value
-  if (name === 'nvpair' ? isSecretName(attributes.name ?? '') : isWebhook(value)) return mask
-  return masked(value) === value ? value : masked(value).replace(/\*+/g, mask)
+  if (name === 'recipient' && isWebhook(value)) return mask
+  const start = name === 'nvpair' ? secretStart(attributes.name ?? '', value) : undefined
+  return start === undefined ? maskedText(value) : value.slice(0, start) + mask
+}
+
+/** A free text, as it is shown. */
+export function maskedText(text: string): string {
+  return masked(text) === text ? text : masked(text).replace(/\*+/g, mask)
 }
 
 export function withMasks(one: Element): Element {
   const value = maskedValueOf(one)
-  const attributes = value === undefined ? one.attributes : { ...one.attributes, value }
+  const { description } = one.attributes
+  const attributes = {
+    ...one.attributes,
+    ...(value !== undefined && { value }),
+    ...(description && { description: maskedText(description) }),
+  }
   return { ...one, attributes, children: one.children.map(withMasks) }
 }
 
 /** Whether a value was copied from an output that hides it, or hides a secret within it. A status or a report may show fewer asterisks. */
 export function isMask(name: string, value: string): boolean {
   if (!value.includes('***')) return false
-  if (value === mask || (isSecretName(name) && /^\*+$/.test(value))) return true
+  if (value === mask || /^\*+$/.test(value.slice(secretStart(name, value) ?? value.length))) return true
   // The asterisks stand for a secret if any other text in their place would be hidden.
   const filled = value.replace(/\*{3,}/g, run => '\0'.repeat(run.length))
   return masked(filled).split('\0').length < filled.split('\0').length

@@ -1,7 +1,7 @@
 import { ParseError } from '../text/words.ts'
 import { isElement } from '../verbatim.ts'
 import { childrenOf, type Element } from '../xml.ts'
-import { mask, maskedValueOf, withMasks } from './masks.ts'
+import { mask, maskedText, maskedValueOf, withMasks } from './masks.ts'
 import { meaningOf, references, type Targets } from './meaning.ts'
 
 export interface Ids {
@@ -19,7 +19,13 @@ export function reconciled(given: Element, old: Element | undefined, ids: Ids): 
   ]
   const id = old?.attributes.id
   const inherits = id !== undefined && !ids.claimed.has(id) && given.attributes['id-ref'] === undefined
-  return { ...given, attributes: { ...(inherits && { id }), ...given.attributes, ...secretFor(given, old) }, children }
+  const secrets = { ...secretFor(given, old), ...descriptionFor(given, old) }
+  return { ...given, attributes: { ...(inherits && { id }), ...given.attributes, ...secrets }, children }
+}
+
+function descriptionFor(given: Element, old: Element | undefined): Element['attributes'] {
+  const description = old?.attributes.description
+  return description && maskedText(description) === given.attributes.description ? { description } : {}
 }
 
 function secretFor(given: Element, old: Element | undefined): Element['attributes'] {

@@ -1,5 +1,13 @@
-import type { Spawn } from '../../../trace/observations.ts'
+import type { Configured, Spawn } from '../../../trace/observations.ts'
 import type { Program } from './program.ts'
+
+/** The action for which a process runs. `target` is the name of the node to fence. */
+export type ObservedAction = Pick<Spawn, 'resource' | 'task' | 'interval' | 'timeout'> & {
+  readonly target: string | undefined
+}
+
+/** Returns `undefined` if it cannot tell what the process should get. */
+export type CompareCall = (action: ObservedAction, program: Program) => Configured | undefined
 
 /** Further parameters of a fence device that may name the action for a task. */
 const aliasesOf: Readonly<Record<string, readonly string[]>> = {

@@ -4,6 +4,7 @@ import type { Account } from '../../../os/accounts.ts'
 import { execErrorOf, spawnOrdinary } from '../../../os/priority.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
+import type { ProcessWitness } from '../../host/witness.ts'
 import type { InFlight } from './in-flight.ts'
 import { applyAgentLimit } from './open-files.ts'
 import { captureOutput } from './output-capture.ts'
@@ -11,6 +12,7 @@ import type { Found } from './paths.ts'
 import { openPipe } from './pipes.ts'
 import { type Child, posixSpawn } from './posix-spawn.ts'
 import type { SbdSettings } from './sbd.ts'
+import { watchProcess } from './survivors.ts'
 
 export interface Program {
   readonly file: string
@@ -61,8 +63,8 @@ export interface RunControl {
   readonly onStdout?: (output: string) => void
   /** Called with the pid of each process. The returned function is called when the process has exited. */
   readonly spawned?: (pid: number) => () => void
-  /** Notes a process in the node's traces. The returned function notes its exit code. */
-  readonly witness?: ((program: Program) => (code: number | null) => void) | undefined
+  /** Notes a process in the node's traces, with the milliseconds until its deadline. */
+  readonly witness?: ((program: Program, limit: number) => ProcessWitness) | undefined
   /** Logs a warning, even if the action succeeds. */
   readonly warn?: (text: string) => void
   /** Masks secrets in the standard error before it is quoted or truncated. */
@@ -96,7 +98,9 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
   if ('kind' in launched) return Promise.resolve(launched)
   const { child, stdin, stdout, stderr } = launched
   if (child.pid !== undefined && control.spawned) child.once('exit', control.spawned(child.pid))
-  if (child.pid !== undefined && control.witness) child.once('exit', control.witness(program))
+  const limit = control.until - control.system.clock.now()
+  if (child.pid !== undefined && control.witness)
+    child.once('exit', watchProcess(child.pid, limit, control.witness(program, limit)))
   const output = captureOutput(stdout, 'beginning', program.maxOutput)
   const errors = captureOutput(stderr, 'end')
   const errorText = () => control.conceal?.(errors.text()) ?? errors.text()

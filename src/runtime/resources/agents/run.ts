@@ -5,7 +5,7 @@ import { agentLog } from './agent-log.ts'
 import { fenceDevices } from './fence-devices.ts'
 import { installedAgents } from './installed.ts'
 import { type Agent, whyMissing } from './missing.ts'
-import { observedCall } from './observed.ts'
+import { type CompareCall, observedCall } from './observed.ts'
 import { runOcf } from './ocf.ts'
 import { type ActionResult, type Fencing, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
@@ -18,6 +18,8 @@ import { runSystemd } from './systemd.ts'
 export interface ExecutorOptions {
   readonly system?: AgentSystem
   readonly witness?: Witness | undefined
+  /** For the witness: compares a process with the CIB. */
+  readonly compare?: CompareCall | undefined
   /** Folders with `resource.d/PROVIDER/TYPE`, in search order. */
   readonly ocfRoots?: readonly string[]
   /** Folders with `fence_…`. */
@@ -109,6 +111,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     request: ActionRequest,
     parameters: Operation['parameters'],
     work: Work,
+    target?: string,
   ): Promise<ActionResult> {
     const { resource, task, interval, timeout } = request
     const warn = (line: string) => options.log(`${resource} ${task}: ${line}`)
@@ -121,7 +124,18 @@ export function createExecutor(options: ExecutorOptions): Executor {
     const conceal = concealing(parameters)
     const witness: RunControl['witness'] =
       observer &&
-      (program => observer.spawned({ resource, task, interval, timeout, ...observedCall(program, task, parameters) }))
+      ((program, limit) => {
+        const configured = options.compare?.({ resource, task, interval, timeout, target }, program)
+        const more = { ...(configured && { configured }), ...(target !== undefined && { limit: Math.round(limit) }) }
+        return observer.spawned({
+          resource,
+          task,
+          interval,
+          timeout,
+          ...observedCall(program, task, parameters),
+          ...more,
+        })
+      })
     const ended = await actions.enqueue(request, control =>
       work({ ...control, onStderr, warn, conceal, witness, ...recorded }),
     )
@@ -167,7 +181,12 @@ export function createExecutor(options: ExecutorOptions): Executor {
         interval: 0,
         timeout,
       }
-      return enqueue(request, device.parameters, control => devices.fence({ ...fencing, timeout }, control))
+      return enqueue(
+        request,
+        device.parameters,
+        control => devices.fence({ ...fencing, timeout }, control),
+        fencing.target.name,
+      )
     },
     whyMissing: agent => whyMissing(agent, paths),
     installed: () => installedAgents(paths),

@@ -62,7 +62,12 @@ export function createAlertSender(
     const variables = Object.entries(fields).map(([name, value]) => [`CRM_alert_${name}`, String(value)])
     const env = { ...baseEnv, ...Object.fromEntries([...alert.environment, ...variables]) }
     const { recipient = '' } = alert
-    const conceal = concealing([...alert.environment, [isWebhook(recipient) ? 'webhook' : 'recipient', recipient]])
+    const conceal = concealing([
+      ...[...alert.environment, ['recipient', recipient] as const].map(
+        ([name, value]) => [isWebhook(value) ? 'webhook' : name, value] as const,
+      ),
+      [env.CRM_alert_attribute_name ?? '', env.CRM_alert_attribute_value ?? ''],
+    ])
     const outcome = await run(
       { file: alert.path, args: [], env, account: system.alertAccount?.() },
       { ...control, conceal },

@@ -1,0 +1,87 @@
+/*
+ * What becomes of each signal that leaves the machines of a daemon. Its effect is either observed or named as not checked, and a test fails
+ * for a signal that is in neither table. The names are the serialised ones.
+ */
+import type { Stack } from '../../../../src/core/stack.ts'
+import type { Header } from '../../../../src/trace/format.ts'
+import type { Fault } from './rules.ts'
+
+/** By signal, a rule that checks its effect. */
+export const observedSignals: Readonly<Record<string, Fault['rule']>> = {
+  AwaitSave: 'savedFirst',
+  CheckStored: 'savedFirst',
+  Execute: 'agentInput',
+  Run: 'agentCalled',
+  Shoot: 'agentCalled',
+  WriteCib: 'ticketWritten',
+  CpgDeliver: 'delivered',
+  ViewDeliver: 'delivered',
+}
+
+const reports = 'the log, the status, the metrics and alert agents'
+
+/** By effect, the signals that ask for it. Whatever the runtime answers is replayed as it was recorded. */
+export const unobservedSignals: Readonly<Record<string, string>> = {
+  'answers and membership events for clients': `CpgAnswer CpgConfchg CpgTotemConfchg ViewAnswer ViewEvent ViewDropped ViewLeft
+    QuorumChanged QuorumReported QuorumForwarded NodeListChanged ExpectedVotesChanged Answered Info NoInfo VotesReported CfgAnswered
+    ShutdownProposed ShutdownVetoed Answer FenceAnswer AttributeUpdated TicketStopped Declined HandedOver RevokeCompleted MembersUnsettled
+    MembersForced SatellitesSteered`,
+  'exits, reloads and changes of peers or keys': `Released MayExit KillOrdered ShutdownOrdered ShutdownAnnounced ShutdownEscalated
+    FencedAlive Incompatible TurnedAway RingExhausted Departing ReloadOrdered KeyChangeOrdered PeersAre ContactsChanged Leave Release`,
+  'the watchdog device': 'ArmWatchdog FeedWatchdog DisarmWatchdog WatchdogStarved',
+  'the choice of fence devices, and the end of a call that is no longer wanted':
+    'Survey CallRevoked ConsentAsked SelfFencing',
+  'what the runtime reads or computes for the machines': `ReadClock DateEvent CheckSpace CibWanted CompareParameters AbandonPlan Planned
+    PayloadQueued ReadCib SurveyCluster Prepare Supplied`,
+  'the files beside the state':
+    'SaveCib FirstCib RemoteStarted StateSetAside Superseded Discarded Loaded Reconfigured ConfirmationDecided',
+  "a ticket's handler": 'RunHandler KillHandler',
+  [reports]: `GatherEntered DeliveriesStalled Straggling Regular Transitional Judged Deferred NoSpace NodesCorrected Revised Stale
+    Acknowledged InForce SwitchOnTimedOut LeftSwitchedOff FencingPostponed GraceExpired ActivationRefused RolesDropped TicketHeldBack
+    PlansDiffer PlanFailed SatelliteIdTaken SatelliteLost SatelliteLeft Adopted OlderParent Orphaned ParentLeft Reached Missed
+    SiteUnavailable CheckLease ElectorateChanged SeveralOwners Announced Obey FencingWanted FencingFailed FencingOver WriteTicket DrainTicket`,
+}
+
+/** By machine, the parts of its observed effects and of its settings that no rule covers. */
+const limits: Readonly<Record<string, string>> = {
+  Votequorum: 'the settings of corosync.conf that do not decide quorum',
+  Cpg: "the bytes of group messages, their way from the control socket to a client, and corosync's libraries",
+  Controller: 'the translation of the CIB for the scheduler, and the content of states over 64 KiB',
+  Executor:
+    'the files that run as agents, their meta-attributes, parameters that rules or operations set, and the timeouts of probes and migrations',
+  TicketWriter: 'the settings of booth.conf, and what a cluster makes of the write of a ticket',
+}
+
+const namesIn = (list: string): string[] => list.split(/\s+/)
+
+export const isListed = (signal: string): boolean =>
+  Object.hasOwn(observedSignals, signal) ||
+  Object.values(unobservedSignals).some(list => namesIn(list).includes(signal))
+
+/** The signals of a daemon's stack whose effects its trace does not show, by effect. */
+export function uncheckedSignals({ machines }: Stack): [effect: string, signals: string[]][] {
+  const emitted = new Set(machines.flatMap(one => one.emits.map(shape => shape.name)))
+  return Object.entries(unobservedSignals)
+    .map(([effect, list]): [string, string[]] => [effect, namesIn(list).filter(name => emitted.has(name))])
+    .filter(([, signals]) => signals.length > 0)
+}
+
+/** The lines of a report for these effects. The many signals that are only reported are counted, and the JSON has their names. */
+export function effectLines(unchecked: Iterable<readonly [string, readonly string[]]>): string[] {
+  return [...unchecked].map(
+    ([effect, signals]) => `${effect} (${effect === reports ? `${signals.length} signals` : signals.join(', ')})`,
+  )
+}
+
+export function limitsOf({ observes, file }: Header, { machines }: Stack): string[] {
+  const has = (name: string): boolean => machines.some(one => one.name === name)
+  const older =
+    "the parameters, delays and timeouts of agents, the writing of tickets, deliveries and settings, which this release's traces lack"
+  return [
+    ...(observes === undefined ? [older] : []),
+    ...(observes !== undefined && has('Votequorum') && !file
+      ? ['the settings that decide quorum, since no file is recorded']
+      : []),
+    ...Object.entries(limits).flatMap(([machine, limit]) => (has(machine) ? [limit] : [])),
+  ]
+}

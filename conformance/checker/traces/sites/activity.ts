@@ -1,0 +1,131 @@
+import type { ControllerState } from '../../../../gen/cluster/controller.ts'
+import type { Announced, Cluster, Finished, Run } from '../../../../gen/cluster/messages.ts'
+import { mayIsolate } from '../../../../gen/cluster/models/evidence.ts'
+import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import type { Named, NodeId } from '../../../../src/core/machine.ts'
+import type { Rejection } from '../judgement.ts'
+import { rejectionOf } from '../rejection.ts'
+import type { Follower, Located } from '../selection.ts'
+import type { Stretch } from '../stretch.ts'
+import { type Instant, instantOf } from './clocks.ts'
+import { type Dependent, dependentsIn } from './dependents.ts'
+
+/** A time for which the agent's results show a resource in a role on one node. */
+export interface Span extends Dependent {
+  readonly host: string
+  readonly from: Instant
+  until: Instant
+  /** The event that shows its beginning. */
+  readonly place: Rejection
+}
+
+interface NodeActivity {
+  readonly stretch: Stretch
+  /** By instance and role. */
+  readonly open: Map<string, Span>
+  /** When each call in flight began, and for how long the process had been paused by then. */
+  readonly calls: Map<string, { readonly job: Job; readonly time: number; readonly paused: number }>
+  paused: number
+}
+
+const workingCodes = [0, 8, 190, 191]
+const promotedCodes = [8, 191]
+const showing = ['start', 'promote', 'demote', 'monitor', 'migrate_from', 'reload-agent']
+const maxSpans = 1000
+
+/**
+ * Collects when the resources of tickets were active in one cluster. Unlike the monitor `RecordedActivity`, it assumes nothing beyond the
+ * last result that shows a resource, since a site may lose its power without a trace.
+ */
+export class Activity {
+  readonly spans: Span[] = []
+  /** Whether older spans were dropped. */
+  isCut = false
+  readonly #nodes = new Map<NodeId, NodeActivity>()
+  /** The nodes that were fenced, and have started nothing since. */
+  readonly #fenced = new Set<NodeId>()
+  #cluster: Cluster | undefined
+
+  dependents(): readonly Dependent[] {
+    return this.#cluster ? [...dependentsIn(this.#cluster.cib).values()].flat() : []
+  }
+
+  readonly took: Follower['took'] = (next, stretch, signals) => {
+    const { node, time, seen = [] } = next.event
+    const at = stretch.node.stack.machines.findIndex(one => one.name === 'Controller')
+    const cluster = (stretch.life?.state()[at] as ControllerState | undefined)?.replica?.cluster
+    if (cluster?.cib) this.#cluster = cluster
+    if (!this.#cluster || dependentsIn(this.#cluster.cib).size === 0) return void this.#nodes.delete(node)
+    if (this.#nodes.get(node)?.stretch !== stretch)
+      this.#nodes.set(node, { stretch, open: new Map(), calls: new Map(), paused: 0 })
+    const own = this.#nodes.get(node) as NodeActivity
+    for (const one of seen) if (one.kind === 'pause') own.paused += one.ms
+    // The resources of an isolated node do not count. A node without quorum may have been isolated.
+    if (!this.#cluster.cib.quorate && own.open.size > 0 && mayIsolate(this.#cluster.cib)) this.#fence(node)
+    this.#prolong(own, time)
+    for (const signal of signals) this.#hear(signal, own, next)
+  }
+
+  #hear(signal: Named, own: NodeActivity, next: Located): void {
+    if (signal.kind === 'Run') {
+      const { job } = signal as Run
+      own.calls.set(callOf(job), { job, time: next.event.time, paused: own.paused })
+    }
+    if (signal.kind === 'Finished') this.#finished(signal as Finished, own, next)
+    const word = signal.kind === 'Announced' ? (signal as Announced).word : undefined
+    if (word?.kind === 'Fenced' && word.done) this.#fence(word.node)
+  }
+
+  #fence(node: NodeId): void {
+    this.#nodes.get(node)?.open.clear()
+    this.#fenced.add(node)
+  }
+
+  /** A role lasts until its stop or demotion ends. The agent may have ended during a pause, which only observations show. */
+  #prolong({ stretch, open, calls, paused }: NodeActivity, time: number): void {
+    for (const call of calls.values()) {
+      const until = stretch.header.observed ? time - (paused - call.paused) : call.time
+      for (const promoted of lowered[call.job.task] ?? []) {
+        const span = open.get(roleOf(call.job, promoted))
+        if (span) span.until = instantOf(stretch, until)
+      }
+    }
+  }
+
+  #finished({ job, ending: { status, code } }: Finished, own: NodeActivity, next: Located): void {
+    const { stretch, open, calls } = own
+    const { node, time } = next.event
+    const { cib, hosts } = this.#cluster as Cluster
+    const began = calls.get(callOf(job))?.time
+    calls.delete(callOf(job))
+    if (job.task === 'notify' || job.task === 'compare') return
+    if (job.task === 'start') this.#fenced.delete(node)
+    const works = !this.#fenced.has(node) && status === 0 && workingCodes.includes(code) && showing.includes(job.task)
+    const isPromoted = job.task === 'promote' || promotedCodes.includes(code)
+    for (const promoted of [false, true]) {
+      const [role, span] = [roleOf(job, promoted), open.get(roleOf(job, promoted))]
+      const dependent = dependentsIn(cib)
+        .get(job.name)
+        ?.find(one => one.promoted === promoted)
+      if (!works || !dependent || (promoted && !isPromoted)) open.delete(role)
+      else if (span && began !== undefined && instantOf(stretch, began).time > span.until.time)
+        span.until = instantOf(stretch, began)
+      else if (!span) {
+        const [from, host] = [instantOf(stretch, time), cib.nodes.at(hosts.get(node) ?? Infinity)?.name ?? `${node}`]
+        const place = { ...rejectionOf(next, stretch.header.incarnation, { why: '', path: [] }), time: from.wall }
+        const made = { ...dependent, host, from, until: from, place }
+        open.set(role, made)
+        if (this.spans.push(made) > maxSpans) this.isCut = this.spans.shift() !== undefined
+      }
+    }
+  }
+}
+
+/** The roles that a task ends, each given by whether it is the promoted one. */
+const lowered: Readonly<Record<string, readonly boolean[]>> = Object.assign(Object.create(null), {
+  stop: [false, true],
+  demote: [true],
+})
+
+const callOf = ({ name, number, task, interval }: Job): string => `${name} ${number} ${task} ${interval}`
+const roleOf = ({ name, number }: Job, promoted: boolean): string => `${name} ${number} ${promoted}`

@@ -1,0 +1,85 @@
+import path from 'node:path'
+import type { Stretch } from '../stretch.ts'
+
+/** A reading of the monotonic clock of one machine, with that of its system clock. Times are milliseconds. */
+export interface Instant {
+  readonly clock: string
+  readonly time: number
+  readonly wall: number
+}
+
+/** A message, with the times at which it was sent and received. */
+interface Sample {
+  readonly sent: number
+  readonly received: number
+}
+
+/** Tickets assume that each clock drifts by at most 1 %. */
+const drift = 0.021
+/** Of the messages between two clocks within this time, the fastest is kept. */
+const sampleMs = 5000
+const maxSamples = 4096
+/** From a node through its member, an arbitrator and the other member to a node of that site, with two to spare. */
+const maxHops = 6
+
+/** The processes of one machine share a clock. A trace that does not name it has one of its own. */
+export function instantOf({ header, at, clockStep }: Stretch, time: number): Instant {
+  const clock = header.clock?.id ?? `${path.dirname(at.file)} ${header.node} ${header.incarnation}`
+  return { clock, time: time - (header.clock?.zero ?? 0), wall: time + clockStep }
+}
+
+/** Orders the readings of different clocks, by the messages between them and the drift that is possible since. */
+export class Clocks {
+  readonly #samples = new Map<string, Map<string, Sample[]>>()
+
+  note(from: Instant, to: Instant): void {
+    if (from.clock === to.clock) return
+    const links = this.#samples.get(from.clock) ?? new Map<string, Sample[]>()
+    const samples = links.get(to.clock) ?? []
+    this.#samples.set(from.clock, links.set(to.clock, samples))
+    const [sample, last] = [{ sent: from.time, received: to.time }, samples.at(-1)]
+    if (!last || Math.floor(last.sent / sampleMs) !== Math.floor(sample.sent / sampleMs)) samples.push(sample)
+    else if (sample.received - sample.sent < last.received - last.sent) samples[samples.length - 1] = sample
+    if (samples.length > maxSamples) links.set(to.clock, samples.filter(isKept))
+  }
+
+  /** Returns a function that says by how many milliseconds an instant is certainly later than this one, or a negative number. */
+  after({ clock, time }: Instant): (other: Instant) => number {
+    const latest = new Map([[clock, time]])
+    for (let [hops, changed] = [0, new Set([clock])]; hops < maxHops && changed.size > 0; hops++) {
+      const from = changed
+      changed = new Set()
+      for (const one of from)
+        for (const [to, samples] of this.#samples.get(one) ?? []) {
+          const bound = latestBy(samples, latest.get(one) as number)
+          if (to !== clock && bound < (latest.get(to) ?? Infinity) && changed.add(to)) latest.set(to, bound)
+        }
+    }
+    return other => other.time - (latest.get(other.clock) ?? Infinity)
+  }
+
+  /** Adds the messages of another recording. */
+  add(other: Clocks): void {
+    for (const [from, links] of other.#samples)
+      for (const [to, samples] of links) {
+        const own = this.#samples.get(from) ?? new Map<string, Sample[]>()
+        const all = [...(own.get(to) ?? []), ...samples].sort((a, b) => a.sent - b.sent)
+        this.#samples.set(from, own.set(to, all))
+      }
+  }
+}
+
+/** Thins out the older half. */
+const isKept = (_: Sample, index: number): boolean => index > maxSamples / 2 || index % 2 === 0
+
+/** The latest time that the receiver's clock can have shown when the sender's showed `time`. */
+function latestBy(samples: readonly Sample[], time: number): number {
+  let [low, high] = [0, samples.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((samples[middle] as Sample).sent < time) low = middle + 1
+    else high = middle
+  }
+  const near = samples.slice(Math.max(0, low - 4), low + 4)
+  return Math.min(...near.map(({ sent, received }) => received + time - sent + drift * Math.abs(time - sent)))
+}

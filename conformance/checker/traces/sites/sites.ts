@@ -1,0 +1,127 @@
+import type { Coverage, Judgement } from '../judgement.ts'
+import { timeText } from '../runtime/report.ts'
+import type { Follower } from '../selection.ts'
+import { Activity, type Span } from './activity.ts'
+import { Clocks, instantOf } from './clocks.ts'
+import type { Dependent } from './dependents.ts'
+
+export const sitesProperty = 'activeAtOneSite'
+
+interface Followed {
+  readonly activity: Activity
+  readonly clocks: Clocks
+}
+
+const unseen = 'whether a resource stayed active after the last call of its agent, as on a node whose daemon had died'
+/** The clocks' readings are rounded to this many milliseconds. */
+const roundingMs = 2
+
+/** Checks the rings, satellites and ticket members of a report as one run: no resource of a ticket is active at two sites. */
+export class Sites {
+  readonly #recordings = new Map<string, Followed>()
+  readonly #hasSeveralRings: boolean
+
+  constructor(hasSeveralRings: boolean) {
+    this.#hasSeveralRings = hasSeveralRings
+  }
+
+  /** Each pass through a recording replaces the findings of the one before. */
+  follow(recording: string): Follower {
+    const [activity, clocks] = [new Activity(), new Clocks()]
+    this.#recordings.set(recording, { activity, clocks })
+    const arrived: Follower['arrived'] = (sender, sentAt, receiver) =>
+      clocks.note(instantOf(sender, sentAt), instantOf(receiver, receiver.time))
+    return { took: activity.took, arrived: this.#hasSeveralRings ? arrived : undefined }
+  }
+
+  /** What is not checked of one recording, because no other has the same resources. */
+  notes(recording: string): string[] {
+    const alone = this.#dependentsOf(recording).filter(one => !this.#isShared(one, recording))
+    const tickets = [...new Set(alone.flatMap(one => one.tickets))].join(', ')
+    return tickets ? [`${sitesProperty}: there is no trace of another site with the resources of ${tickets}`] : []
+  }
+
+  /** Returns `undefined` unless two rings have a resource of the same ticket. `verdicts` are those of all recordings. */
+  verdict(verdicts: readonly Coverage[], since = -Infinity): Judgement | undefined {
+    const names = [...this.#recordings.keys()]
+    if (!names.some(name => this.#dependentsOf(name).some(one => this.#isShared(one, name)))) return undefined
+    const all = [...this.#recordings.values()]
+    const clocks = new Clocks()
+    for (const one of all) clocks.add(one.clocks)
+    const sites = all.map(one => one.activity.spans.filter(span => span.until.wall >= since))
+    const isCut = all.some(one => one.activity.isCut)
+    const coverage = coverageOf(verdicts, [
+      unseen,
+      ...(isCut ? [`${sitesProperty} for the oldest starts: use --until`] : []),
+    ])
+    const { certain, possible } = overlapsIn(sites, clocks)
+    if (certain) {
+      const { earlier, later, ms } = certain
+      const why = `${sitesProperty} does not hold after this event: ${overlapText(earlier, later)}, and began there at least ${Math.floor(ms)} ms before it ended on ${earlier.host}`
+      return { judgement: 'rejected', rejection: { ...later.place, why }, ...coverage }
+    }
+    if (!possible) return { judgement: 'accepted', ...coverage }
+    const [earlier, later] = possible
+    const reason = `${overlapText(earlier, later)} at ${timeText(later.from.wall)} if the clocks of the two sites agree, which the messages of the recorded ticket members do not show closely enough`
+    return { judgement: 'undetermined', reasons: [reason], diagnostics: [], ...coverage }
+  }
+
+  #dependentsOf(recording: string): readonly Dependent[] {
+    const activity = this.#recordings.get(recording)?.activity
+    return activity ? [...activity.dependents(), ...activity.spans] : []
+  }
+
+  #isShared(dependent: Dependent, recording: string): boolean {
+    return [...this.#recordings.keys()].some(
+      name => name !== recording && this.#dependentsOf(name).some(other => isSameRole(dependent, other)),
+    )
+  }
+}
+
+function isSameRole(a: Dependent, b: Dependent): boolean {
+  return a.resource === b.resource && a.promoted === b.promoted && a.tickets.some(one => b.tickets.includes(one))
+}
+
+interface Overlaps {
+  /** The messages prove it. `later` began `ms` before `earlier` ended. */
+  certain?: { readonly earlier: Span; readonly later: Span; readonly ms: number }
+  /** The system clocks show it, and the messages do not exclude it. */
+  possible?: readonly [Span, Span]
+}
+
+function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overlaps {
+  const found: Overlaps = {}
+  const beginnings = new Map(sites.flat().map(span => [span, clocks.after(span.from)]))
+  const lead = (a: Span, b: Span): number => (beginnings.get(a)?.(b.until) ?? -Infinity) - roundingMs
+  const precedes = (a: Span, b: Span): boolean => clocks.after(a.until)(b.from) >= 0
+  for (const [i, spans] of sites.entries())
+    for (const b of sites.slice(i + 1).flat())
+      for (const a of spans) {
+        if (!isSameRole(a, b)) continue
+        const [earlier, later] = a.from.wall <= b.from.wall ? [a, b] : [b, a]
+        const ms = lead(later, earlier)
+        if (ms > 0 && lead(earlier, later) > 0) {
+          if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
+        } else if (!found.possible && later.from.wall < earlier.until.wall && !precedes(a, b) && !precedes(b, a))
+          found.possible = [earlier, later]
+      }
+  return found
+}
+
+function overlapText(earlier: Span, later: Span): string {
+  return `${later.resource} was ${later.promoted ? 'promoted' : 'active'} at two sites: on ${earlier.host}, and on ${later.host}`
+}
+
+function coverageOf(verdicts: readonly Coverage[], notes: readonly string[]): Coverage {
+  const sum = (of: (one: Coverage) => number): number => verdicts.reduce((total, one) => total + of(one), 0)
+  const rings = verdicts.filter(one => one.addresses === undefined)
+  return {
+    events: sum(one => one.events),
+    nodes: rings.flatMap(one => one.nodes),
+    lives: sum(one => one.lives),
+    crashes: sum(one => one.crashes),
+    unverified: 0,
+    properties: [sitesProperty],
+    notes,
+  }
+}

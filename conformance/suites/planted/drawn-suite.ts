@@ -1,0 +1,112 @@
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { random } from '../../../src/core/random.ts'
+import { exitOnSignals } from '../../lab/hosts/lab.ts'
+import { judge } from '../../lab/judge.ts'
+import { textOf } from '../../lab/members.ts'
+import type { SuiteResult } from '../suite.ts'
+import { executedMutations, type Mutation, mutatedText, mutationText } from './mutations.ts'
+import { patchedCopy, replaceCompiled } from './patched-copy.ts'
+import { Stage } from './stage.ts'
+import { mockAgents, type WorkloadName, workloads } from './workloads.ts'
+
+interface Play {
+  /** What an observer sees who has no trace: the end of the workload, the daemons that run, and the calls of the mocks. */
+  readonly facts: readonly string[]
+  readonly verdict: string
+  readonly isRejected: boolean
+}
+
+const suite = 'planted-drawn'
+const scenes: readonly WorkloadName[] = ['restart', 'ring', 'resources', 'fencing', 'ticket']
+const patienceMs = 25_000
+/** Timers fire, leases are renewed, and a start that has outlived its timeout ends. */
+const afterMs = 4500
+
+/**
+ * Measures how many faults of the runtime its traces show. It draws MUSTER_ROUNDS mutants from the code that the workloads execute, and
+ * plays each in one of those workloads. A mutant does harm if its run looks different from outside. Only a failed control fails the suite.
+ */
+export async function drawnFaults(): Promise<SuiteResult> {
+  const { MUSTER_SEED = 1, MUSTER_ROUNDS = 30, MUSTER_VERBOSE } = process.env
+  exitOnSignals()
+  const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))
+  const told: string[] = []
+  const tell = (line: string): void => void (told.push(line) && MUSTER_VERBOSE && process.stderr.write(`${line}\n`))
+  const controls = new Map<WorkloadName, Play>()
+  const sites = new Map<string, { readonly mutation: Mutation; readonly scenes: WorkloadName[] }>()
+  const failures: { name: string; lines: string[] }[] = []
+  for (const scene of scenes) {
+    const dumps = path.join(folder, `${scene}.coverage`)
+    process.env.NODE_V8_COVERAGE = dumps
+    const control = await play(scene, path.join(folder, scene))
+    delete process.env.NODE_V8_COVERAGE
+    controls.set(scene, control)
+    const unstable = differences(control, await play(scene, path.join(folder, `${scene}.again`)))
+    if (control.verdict !== 'accepted' || control.facts[0] !== 'done' || unstable.length > 0)
+      failures.push({ name: scene, lines: [control.verdict, ...control.facts.slice(0, 1), ...unstable] })
+    // The mocks replace this file, and no run may find the machine's own agents.
+    for (const mutation of (await executedMutations(dumps)).filter(
+      one => one.file !== mockAgents.file.replace(/ts$/, 'js'),
+    )) {
+      const name = JSON.stringify(mutation)
+      sites.set(name, { mutation, scenes: [...(sites.get(name)?.scenes ?? []), scene] })
+    }
+  }
+  const [r, pool] = [random(Number(MUSTER_SEED)), [...sites.keys()].sort()]
+  const counts = { drawn: 0, harmful: 0, rejected: 0, harmlessRejected: 0 }
+  for (; failures.length === 0 && counts.drawn < Number(MUSTER_ROUNDS); counts.drawn++) {
+    const site = sites.get(pool.splice(r.between(0, pool.length - 1), 1)[0] as string)
+    if (!site) break
+    const scene = r.pick(site.scenes)
+    const found = await play(scene, path.join(folder, `${counts.drawn}`), site.mutation)
+    const harm = differences(controls.get(scene) as Play, found)
+    counts.harmful += Math.sign(harm.length)
+    if (found.isRejected) counts[harm.length > 0 ? 'rejected' : 'harmlessRejected']++
+    tell(
+      `${mutationText(site.mutation)}, in ${scene}: ${harm.length > 0 ? `harm (${harm[0]?.slice(0, 100)})` : 'no harm'}; ${found.verdict}`,
+    )
+  }
+  const { drawn, harmful, rejected, harmlessRejected } = counts
+  tell(
+    `seed ${MUSTER_SEED} draws ${drawn} of ${sites.size} mutants: ${rejected} of the ${harmful} harmful ones are rejected, and ${harmlessRejected} others`,
+  )
+  if (process.env.MUSTER_KEEP) tell(`logs and traces are in ${folder}`)
+  else rmSync(folder, { recursive: true })
+  return { suite, played: drawn, matched: drawn, looks: harmful, failures, leftOut: [], told }
+}
+
+function differences(control: Play, other: Play): string[] {
+  return [
+    ...other.facts.filter(one => !control.facts.includes(one)),
+    ...control.facts.filter(one => !other.facts.includes(one)).map(one => `lacks ${one}`),
+  ]
+}
+
+async function play(scene: WorkloadName, folder: string, mutation?: Mutation): Promise<Play> {
+  const copy = `${folder}.build`
+  mkdirSync(folder)
+  const stage = new Stage(folder, await patchedCopy(copy, [mockAgents]), patienceMs)
+  if (mutation) replaceCompiled(copy, mutation.file, mutatedText(mutation))
+  const end = await workloads[scene](stage).then(
+    () => sleep(afterMs, 'done'),
+    (error: Error) => error.message,
+  )
+  const running = `running: ${stage.running()}`
+  await stage.close()
+  rmSync(copy, { recursive: true })
+  const calls = textOf(stage.file('calls')).replaceAll(folder, '').split('\n')
+  const active = ['plain', 'killed', 'slow']
+    .filter(name => existsSync(stage.file(name)))
+    .map(name => `${name} is left active`)
+  const judgement = await judge({ files: stage.traces(), mixed: false })
+  const { judgement: verdict } = judgement
+  const why = verdict === 'rejected' ? [judgement.rejection.why] : verdict === 'undetermined' ? judgement.reasons : []
+  return {
+    facts: [end, running, ...new Set(calls), ...active],
+    verdict: [verdict, ...why].join(': ').slice(0, 200),
+    isRejected: verdict === 'rejected',
+  }
+}

@@ -1,0 +1,66 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import type { Recording } from '../../../src/cli/conform/recordings.ts'
+import { type Verdict, verdictsOf } from '../../../src/cli/conform/stored.ts'
+import type { checkTraceFiles } from '../../../src/cli/conform/traces.ts'
+import { type Run, runSchedule } from '../../../src/simulate/cluster/run.ts'
+import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
+import type { World } from '../../../src/simulate/cluster/world.ts'
+import { recordDaemons, type Store, writeStore } from './recording.ts'
+
+export interface RecordedRun {
+  readonly run: Run
+  /** The names of the machines that have a store. */
+  readonly machines: readonly string[]
+  /** Checks the stores as `muster conform` does, without those of one machine if it is given. */
+  readonly check: (without?: string, checker?: typeof checkTraceFiles) => Promise<readonly Verdict[]>
+}
+
+/** Runs a trial whose daemons record themselves. The stores are removed when `use` ends, unless MUSTER_KEEP is set. */
+export async function withRecordedRun<T>(trial: Scheduled, use: (recorded: RecordedRun) => Promise<T>): Promise<T> {
+  let [stores, sites]: [readonly Store[], World['sites']] = [[], []]
+  const observe = (world: World): void => {
+    stores = recordDaemons(world)
+    sites = world.sites
+    trial.observe?.(world)
+  }
+  // An error that is planted in the scheduler is a fault of Muster itself, which the rule `planned` rightly rejects.
+  const faults = trial.faults.filter(one => one.kind !== 'plan-throws')
+  const run = await runSchedule({ ...trial, observe }, faults)
+  const folder = mkdtempSync(path.join(tmpdir(), `muster-verdicts-${trial.seed}-`))
+  const written = stores.map(store => {
+    const site = store.machine.site ? sites.indexOf(store.machine.site) : 0
+    const recording = store.name === 'node' && site > 0 ? `node:${site + 1}` : store.name
+    return { machine: store.machine.name, recording, files: writeStore(store, folder) }
+  })
+
+  async function check(without?: string, checker?: typeof checkTraceFiles): Promise<readonly Verdict[]> {
+    const kept = written.filter(one => one.machine !== without && one.files.length > 0)
+    const recordings = [...new Set(kept.map(one => one.recording))]
+      .sort()
+      .map((name): Recording => ({ name, files: kept.flatMap(one => (one.recording === name ? one.files : [])) }))
+    const verdicts = await verdictsOf({ recordings, named: text => text }, {}, checker)
+    if (typeof verdicts === 'string') throw new Error(verdicts)
+    return verdicts
+  }
+
+  try {
+    return await use({ run, machines: [...new Set(written.map(one => one.machine))], check })
+  } finally {
+    if (!process.env.MUSTER_KEEP) rmSync(folder, { recursive: true })
+  }
+}
+
+export function rejectionIn(verdicts: readonly Verdict[]): string | undefined {
+  for (const one of verdicts)
+    if (one.judgement === 'rejected')
+      return `${one.recording}, node ${one.rejection.node}: ${one.rejection.why.slice(0, 300)}`
+  return undefined
+}
+
+export function doubtIn(verdicts: readonly Verdict[]): string | undefined {
+  for (const one of verdicts)
+    if (one.judgement === 'undetermined') return `${one.recording}: ${one.reasons[0]?.slice(0, 300)}`
+  return undefined
+}
