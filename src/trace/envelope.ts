@@ -112,6 +112,7 @@ const header = object({
   'observes?': oneOf(observationsVersion),
   'clock?': object({ id: text, zero: ms }),
   'file?': text,
+  'blank?': oneOf(true),
   'gap?': text,
   'clockStep?': ms,
   'saves?': oneOf('beforeSends', 'awaited'),

@@ -50,6 +50,8 @@ export interface Header {
   readonly clock?: { readonly id: string; readonly zero: number }
   /** The lines of corosync.conf that list nodes and decide quorum, as they were when the process started. */
   readonly file?: string
+  /** Present if the state file had no state. The starts that it counted have failed, and may have left no trace. */
+  readonly blank?: true
   /** Why the events before this header were not recorded. */
   readonly gap?: string
   /** The milliseconds by which the system clock is ahead of the events' times, because it was set after the process started. */

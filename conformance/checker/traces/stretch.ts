@@ -46,6 +46,7 @@ export function newStretch(opened: Opened, { at, laws, previous, time, offset }:
 
 /** Whether the node's state folder was lost, replaced or restored from a copy before this stretch. */
 export function hasLostState({ header, previous }: Stretch): boolean {
+  if (previous?.life && header.blank && !header.resumes) return true
   if (!previous?.life || header.incarnation > previous.header.incarnation) return false
   return header.incarnation < previous.header.incarnation || (header.resumes?.index ?? 0) < previous.life.nextIndex()
 }
@@ -62,7 +63,7 @@ export function hasMoved(stretch: Stretch): boolean {
 export function isNextStart({ header, previous, at }: Stretch): boolean {
   // Another store belongs to another state folder, whatever its count of starts.
   if (previous && parseSegmentName(at.file) && path.dirname(at.file) !== path.dirname(previous.at.file)) return false
-  return !header.resumes && header.incarnation === (previous ? previous.header.incarnation + 1 : 0)
+  return !header.resumes && !header.blank && header.incarnation === (previous ? previous.header.incarnation + 1 : 0)
 }
 
 /** A store buffers its events, so it loses some whenever its node does not stop cleanly. A trace file loses them only with the power. */

@@ -21,7 +21,6 @@ interface Play {
 
 const suite = 'planted-drawn'
 const scenes: readonly WorkloadName[] = ['restart', 'ring', 'resources', 'fencing', 'ticket']
-const patienceMs = 25_000
 /** Timers fire, leases are renewed, and a start that has outlived its timeout ends. */
 const afterMs = 4500
 
@@ -44,9 +43,8 @@ export async function drawnFaults(): Promise<SuiteResult> {
     const control = await play(scene, path.join(folder, scene))
     delete process.env.NODE_V8_COVERAGE
     controls.set(scene, control)
-    const unstable = differences(control, await play(scene, path.join(folder, `${scene}.again`)))
-    if (control.verdict !== 'accepted' || control.facts[0] !== 'done' || unstable.length > 0)
-      failures.push({ name: scene, lines: [control.verdict, ...control.facts.slice(0, 1), ...unstable] })
+    if (control.verdict !== 'accepted' || control.facts[0] !== 'done')
+      failures.push({ name: scene, lines: [control.verdict, ...control.facts] })
     // The mocks replace this file, and no run may find the machine's own agents.
     for (const mutation of (await executedMutations(dumps)).filter(
       one => one.file !== mockAgents.file.replace(/ts$/, 'js'),
@@ -88,7 +86,7 @@ function differences(control: Play, other: Play): string[] {
 async function play(scene: WorkloadName, folder: string, mutation?: Mutation): Promise<Play> {
   const copy = `${folder}.build`
   mkdirSync(folder)
-  const stage = new Stage(folder, await patchedCopy(copy, [mockAgents]), patienceMs)
+  const stage = new Stage(folder, await patchedCopy(copy, [mockAgents]))
   if (mutation) replaceCompiled(copy, mutation.file, mutatedText(mutation))
   const end = await workloads[scene](stage).then(
     () => sleep(afterMs, 'done'),

@@ -7,6 +7,7 @@ import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { textOf } from '../../lab/members.ts'
 import { segmentsBelow } from '../../lab/recheck.ts'
 
+const timeoutMs = 60_000
 const stopMs = 15_000
 
 /** The processes of one run. Node 1 runs the patched copy, and any other the shipped code. */
@@ -14,14 +15,12 @@ export class Stage {
   readonly folder: string
   readonly #patched: readonly string[]
   readonly #daemons = new Map<number, Daemon>()
-  readonly #timeoutMs: number
   #isClosed = false
   readonly #killAll = (): void => {
     for (const one of this.#daemons.values()) one.signal('SIGKILL')
   }
 
-  constructor(folder: string, patched: readonly string[], timeoutMs = 60_000) {
-    this.#timeoutMs = timeoutMs
+  constructor(folder: string, patched: readonly string[]) {
     this.folder = folder
     this.#patched = patched
     process.once('exit', this.#killAll)
@@ -53,13 +52,15 @@ export class Stage {
 
   /** Asks node 1. */
   async ask<T>(request: { readonly do: string; readonly [field: string]: unknown }): Promise<T> {
-    return (await ask(controlPath(this.file('1')), request, this.#timeoutMs)) as T
+    return (await ask(controlPath(this.file('1')), request, timeoutMs)) as T
   }
 
-  /** A condition that throws does not hold yet. Closing the stage ends the wait. */
+  /** A condition that throws does not hold yet. Closing the stage ends the wait, and the exit of node 1 fails it. */
   async until(what: string, holds: () => Promise<unknown>): Promise<void> {
-    if (!(await until(() => this.#isClosed || holds().catch(() => false), this.#timeoutMs, 200)))
+    const isGone = (): boolean => !this.#isClosed && !this.running().includes(1)
+    if (!(await until(() => this.#isClosed || isGone() || holds().catch(() => false), timeoutMs, 200)))
       throw new Error(`timed out waiting until ${what}`)
+    if (isGone()) throw new Error(`node 1 has exited before ${what}`)
   }
 
   /** Runs `work` once, and waits for its end. */

@@ -34,7 +34,7 @@ export async function correctRuns(): Promise<SuiteResult> {
         return `was active at two sites: ${rejectionIn(whole) ?? doubtIn(whole) ?? 'accepted'}`
       }
       const without = random(seed).pick(machines)
-      const partial = await check(without)
+      const partial = await check([without])
       const lines = [rejectionIn(whole), rejectionIn(partial)?.concat(` (without ${without})`)].filter(
         one => one !== undefined,
       )

@@ -13,8 +13,8 @@ export interface RecordedRun {
   readonly run: Run
   /** The names of the machines that have a store. */
   readonly machines: readonly string[]
-  /** Checks the stores as `muster conform` does, without those of one machine if it is given. */
-  readonly check: (without?: string, checker?: typeof checkTraceFiles) => Promise<readonly Verdict[]>
+  /** Checks the stores as `muster conform` does, without those of these machines. */
+  readonly check: (without?: readonly string[], checker?: typeof checkTraceFiles) => Promise<readonly Verdict[]>
 }
 
 /** Runs a trial whose daemons record themselves. The stores are removed when `use` ends, unless MUSTER_KEEP is set. */
@@ -35,8 +35,8 @@ export async function withRecordedRun<T>(trial: Scheduled, use: (recorded: Recor
     return { machine: store.machine.name, recording, files: writeStore(store, folder) }
   })
 
-  async function check(without?: string, checker?: typeof checkTraceFiles): Promise<readonly Verdict[]> {
-    const kept = written.filter(one => one.machine !== without && one.files.length > 0)
+  async function check(without?: readonly string[], checker?: typeof checkTraceFiles): Promise<readonly Verdict[]> {
+    const kept = written.filter(one => !without?.includes(one.machine) && one.files.length > 0)
     const recordings = [...new Set(kept.map(one => one.recording))]
       .sort()
       .map((name): Recording => ({ name, files: kept.flatMap(one => (one.recording === name ? one.files : [])) }))

@@ -96,6 +96,11 @@ describe('a report of a running node, a stopped node and an absent one', () => {
     fs.cpSync(at('muster-report'), at('sites'), { recursive: true })
     fs.cpSync(at('sites/beta'), at('sites/far'), { recursive: true })
     fs.writeFileSync(at('sites/far/corosync.conf'), files['corosync.conf'].replaceAll('.89.', '.90.'))
+    for (const file of segmentsIn(at('sites/far/state/traces/node')))
+      fs.writeFileSync(
+        file,
+        gzipSync(segmentText(fs.readFileSync(file)).toString().replaceAll('addr: 127.0.89.', 'addr: 127.0.90.')),
+      )
     const { judgement, recordings } = await jsonOf('conform', at('sites'))
     expect([judgement, ...recordings.map(one => one.nodes.join()).sort()]).toEqual(['accepted', '1,2', '2'])
   })
@@ -161,6 +166,13 @@ describe('recheck', () => {
         until: JSON.parse(lines()[count - 1]).time,
       })
     }
+  })
+
+  test('prints what it has not checked', async () => {
+    store('partial', [good()])
+    const { stdout } = await muster('recheck', '--state', at('partial'))
+    expect(stdout).toMatch(/not checked: .*runsOnce.*there is no trace of node 1, node 3/)
+    expect(stdout).toMatch(/not checked: .*KillOrdered/)
   })
 
   test('continues after a damaged segment', async () => {

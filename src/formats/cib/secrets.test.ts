@@ -5,8 +5,9 @@ import { concealing, isSecretName, masked } from './secrets.ts'
 
 test('secrets are known by their names', () => {
   const secret =
-    'passwd snmp_priv_passwd monpassword test_pass PGPASSWORD secret_key apikey api_token community erlang_cookie'
-  const open = 'ip password_script key_file smb_passdb_backend passive bypass tokens'
+    'passwd snmp_priv_passwd monpassword test_pass PGPASSWORD secret_key apikey api_token community erlang_cookie hexadecimal_kg'
+  const open =
+    'ip password_script key_file smb_passdb_backend passive bypass tokens fail-count-compass#monitor_3000 master-compass'
   expect(`${secret} ${open}`.split(' ').filter(isSecretName)).toEqual(secret.split(' '))
 })
 
@@ -22,6 +23,14 @@ test.each([
   '<recipient id="r" value="[https://chat.example/hook/abc]"/><recipient value="me@example.com"/>',
   'echo [abc] | passwd --stdin hacluster\npcs host auth a b -u hacluster -p [abc]',
   `pcs stonith create p fence_x ip=a password="[a \\" b]" passwd='[c d]' secret=[e] lanplus=1`,
+  '<nvpair name="trap_options" value="-v 3 -u me -a SHA -A [abc] -x AES -X [def]"/>',
+  'iptables -A INPUT -p tcp\nfind -print\nmysql -u root -p3306',
+  'options="user=me%[abc],ro=1" url=smb://me:[a/b]@host/share http://host:80/a@b',
+  'mysql -uroot -p[abc] shop\ncurl -u me:[abc] https://example.com\ndocker run -u 1000:1000',
+  'curl -H "Authorization: Bearer [abcdefgh]" -d \'{"password": "[a b]", "user": "me"}\'',
+  '<nvpair name="url" value="https://hooks.example.com/[services/T0/B0/abc]"/>',
+  '<nvpair name="password_script" value="/bin/echo [abc]"/><nvpair name="password_script" value="/bin/get"/>',
+  'passwd_script="/bin/echo [abc]" passwd_script=/bin/get',
 ])('%s', text => {
   expect(masked(text.replace(/[[\]]/g, ''))).toBe(text.replace(/\[(.*?)\]/g, (_, one) => '*'.repeat(one.length)))
 })

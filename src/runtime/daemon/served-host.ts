@@ -80,7 +80,11 @@ export function openHost(node: Node, options: HostOptions, around: Surroundings)
     incarnation,
     changes: true,
     saves: order,
-    origin: witness && { ...origin, ...(file && { file: recordedLines(file) }) },
+    origin: witness && {
+      ...origin,
+      ...(store.wasBlank && { blank: true }),
+      ...(file && { file: recordedLines(file) }),
+    },
     onHalt,
     ...(state && { kept: state }),
   })

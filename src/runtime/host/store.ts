@@ -26,6 +26,8 @@ interface LoadedState {
 export interface Store {
   readonly file: string
   readonly kept: LoadedState
+  /** Whether the file counted starts but had no state, because each of them had ended before its first step was saved. */
+  readonly wasBlank: boolean
   /**
    * Saves the state atomically and durably before returning, or throws a `PortError`. On a full disk, the state of the `deferrable`
    * machine may be left as it was last saved: see `DiskSpace.isComplete`.
@@ -162,6 +164,7 @@ export function openStore(folder: string, stack: Stack, self: NodeId, options: S
   return {
     file,
     kept,
+    wasBlank: found?.kept === null && kept.state === undefined,
     save,
     saving,
     checkDisk: () => {

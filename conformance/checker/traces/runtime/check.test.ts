@@ -129,8 +129,15 @@ test.each(broken)('the rule %s reports "%s"', (rule, why, steps) => {
   expect(firstFault(steps)).toEqual({ rule, why: expect.stringContaining(why) })
 })
 
-test('every rule has a failing case, except the one that needs the traces of two nodes', () => {
-  expect(Object.keys(rules).filter(rule => !broken.some(([one]) => one === rule))).toEqual(['received'])
+test('every rule has a failing case, except that for two nodes and those of translations.test.ts', () => {
+  expect(Object.keys(rules).filter(rule => !broken.some(([one]) => one === rule))).toEqual([
+    'received',
+    'agentInput',
+    'agentDelay',
+    'ticketWritten',
+    'delivered',
+    'asConfigured',
+  ])
 })
 
 test('a plan may fail if it does so in the replay too', () => {

@@ -25,9 +25,10 @@ export const unobservedSignals: Readonly<Record<string, string>> = {
   'answers and membership events for clients': `CpgAnswer CpgConfchg CpgTotemConfchg ViewAnswer ViewEvent ViewDropped ViewLeft
     QuorumChanged QuorumReported QuorumForwarded NodeListChanged ExpectedVotesChanged Answered Info NoInfo VotesReported CfgAnswered
     ShutdownProposed ShutdownVetoed Answer FenceAnswer AttributeUpdated TicketStopped Declined HandedOver RevokeCompleted MembersUnsettled
-    MembersForced SatellitesSteered`,
+    MembersForced SatellitesSteered Attached Detached Synchronized`,
   'exits, reloads and changes of peers or keys': `Released MayExit KillOrdered ShutdownOrdered ShutdownAnnounced ShutdownEscalated
-    FencedAlive Incompatible TurnedAway RingExhausted Departing ReloadOrdered KeyChangeOrdered PeersAre ContactsChanged Leave Release`,
+    FencedAlive Incompatible TurnedAway RingExhausted Departing ReloadOrdered KeyChangeOrdered PeersAre ContactsChanged Leave Release
+    Linked Unlinked`,
   'the watchdog device': 'ArmWatchdog FeedWatchdog DisarmWatchdog WatchdogStarved',
   'the choice of fence devices, and the end of a call that is no longer wanted':
     'Survey CallRevoked ConsentAsked SelfFencing',
@@ -39,7 +40,8 @@ export const unobservedSignals: Readonly<Record<string, string>> = {
   [reports]: `GatherEntered DeliveriesStalled Straggling Regular Transitional Judged Deferred NoSpace NodesCorrected Revised Stale
     Acknowledged InForce SwitchOnTimedOut LeftSwitchedOff FencingPostponed GraceExpired ActivationRefused RolesDropped TicketHeldBack
     PlansDiffer PlanFailed SatelliteIdTaken SatelliteLost SatelliteLeft Adopted OlderParent Orphaned ParentLeft Reached Missed
-    SiteUnavailable CheckLease ElectorateChanged SeveralOwners Announced Obey FencingWanted FencingFailed FencingOver WriteTicket DrainTicket`,
+    SiteUnavailable CheckLease ElectorateChanged SeveralOwners Announced Obey FencingWanted FencingFailed FencingOver WriteTicket DrainTicket
+    Published Deliver RemoteRan AttributesAre FallbackBegun Amend RosterIs LeaseExpired Announce Proceed`,
 }
 
 /** By machine, the parts of its observed effects and of its settings that no rule covers. */
@@ -53,10 +55,6 @@ const limits: Readonly<Record<string, string>> = {
 }
 
 const namesIn = (list: string): string[] => list.split(/\s+/)
-
-export const isListed = (signal: string): boolean =>
-  Object.hasOwn(observedSignals, signal) ||
-  Object.values(unobservedSignals).some(list => namesIn(list).includes(signal))
 
 /** The signals of a daemon's stack whose effects its trace does not show, by effect. */
 export function uncheckedSignals({ machines }: Stack): [effect: string, signals: string[]][] {

@@ -1,0 +1,42 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { expect, test } from 'vitest'
+import { memberMachines } from '../../../../src/runtime/tickets/configure.ts'
+import { generatedMachines, packageRoot } from '../../../../src/spec-loader/load.ts'
+import * as stacks from '../../../../src/spec-loader/stacks.ts'
+import { observedSignals, unobservedSignals } from './effects.ts'
+
+const lists = [
+  stacks.corosyncMachines,
+  stacks.parentMachines,
+  stacks.satelliteMachines,
+  stacks.remoteMachines,
+  stacks.controllerMachines,
+  stacks.withWatchdog(stacks.controllerParentMachines),
+  ...['Ticket', 'ManualTicket'].map(other => memberMachines.filter(name => name !== other)),
+]
+const machines = await generatedMachines([...new Set(lists.flat())])
+const namesOf = (list, what) => list.flatMap(name => machines.get(name)[what].map(shape => shape.name))
+const emitted = new Set(namesOf([...machines.keys()], 'emits'))
+const listed = [...Object.keys(observedSignals), ...Object.values(unobservedSignals).flatMap(list => list.split(/\s+/))]
+
+/** The names that the runtime has as keys of a table of handlers, or compares with a kind. */
+function handled() {
+  const folder = path.join(packageRoot(), 'src/runtime')
+  return readdirSync(folder, { recursive: true })
+    .filter(name => /(?<!\.test)\.ts$/.test(name) && !/^model\/|testing\//.test(name))
+    .flatMap(
+      name =>
+        readFileSync(path.join(folder, name), 'utf8').match(/(?<=^ +)[A-Z]\w+(?=: )|(?<=(?<!\.)kind === ')\w+/gm) ?? [],
+    )
+}
+
+test('every signal that leaves the machines is observed, or named as not checked', () => {
+  const unheard = lists.flatMap(list => namesOf(list, 'emits').filter(name => !namesOf(list, 'hears').includes(name)))
+  const leaving = new Set([...unheard, ...handled().filter(name => emitted.has(name))])
+  expect([...leaving].filter(name => !listed.includes(name))).toEqual([])
+})
+
+test('the tables have each signal once, and none that no machine emits', () => {
+  expect(listed.filter((name, i) => !emitted.has(name) || listed.indexOf(name) !== i)).toEqual([])
+})

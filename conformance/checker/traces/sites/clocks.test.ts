@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest'
+import { Clocks } from './clocks.ts'
+
+const at = (clock, time) => ({ clock, time, wall: 0 })
+
+/** The clock of b is an hour ahead, and a reaches it through an arbitrator. */
+function clocks() {
+  const made = new Clocks()
+  made.note(at('a', 1000), at('arbitrator', 50))
+  made.note(at('arbitrator', 60), at('b', 3_601_100))
+  return made
+}
+
+test('messages order the readings of clocks that differ', () => {
+  const after = clocks().after(at('a', 1000))
+  expect(after(at('b', 3_601_200))).toBeGreaterThan(100)
+  expect(after(at('b', 3_601_000))).toBeLessThan(0)
+  expect(after(at('a', 1001))).toBe(1)
+})
+
+test('the uncertainty grows with the time since the last message', () => {
+  const after = clocks().after(at('a', 101_000))
+  expect(after(at('b', 3_702_000))).toBeLessThan(0)
+  expect(after(at('b', 3_707_000))).toBeGreaterThan(0)
+})
+
+test('nothing is ordered against the direction of all messages', () => {
+  expect(clocks().after(at('b', 0))(at('a', 1e9))).toBe(-Infinity)
+})

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
+import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
+import { rejectionIn, withRecordedRun } from './simulated.ts'
+
+const spec = await shippedSpec()
+const recorded = (seed, use) => withRecordedRun(drawTrial({ spec }, seed), use)
+
+test('a node with resources has the properties of the ring too, and one alone names the traces that it lacks', async () => {
+  const [[whole], [alone]] = await recorded(20_000_004, async ({ check, machines }) => [
+    await check(),
+    await check(machines.slice(1)),
+  ])
+  expect(whole.properties).toEqual(expect.arrayContaining(['storesOneRing', 'RingIds', 'runsOnce', 'RecordedActivity']))
+  expect(alone).toMatchObject({ judgement: 'accepted', properties: expect.arrayContaining(['storesOneRing']) })
+  expect(alone.properties).not.toContain('runsOnce')
+  expect(alone.notes.join('\n')).toMatch(/runsOnce.*: there is no trace of node \d/)
+  expect(alone.uncheckedSignals).toContain('ShutdownEscalated')
+})
+
+test('a service at two sites is rejected, and one site alone says that it cannot tell', async () => {
+  await recorded(20_000_046, async ({ run, check, machines }) => {
+    expect(run.excused).toBeGreaterThan(0)
+    expect(rejectionIn(await check())).toMatch(/^sites.*shop was active at two sites/)
+    const [site] = await check(machines.filter(name => name.startsWith('b')))
+    expect(site.notes.join()).toContain('activeAtOneSite: there is no trace of another site')
+  })
+})
+
+test.each([
+  ['a halt that the spec demands', 20_000_026, []],
+  ['a node that a fabric device isolates', 20_000_035, []],
+  ['a lost state folder whose next start fails', 20_005_011, []],
+  ['a floating member with a store on each host', 20_000_042, []],
+  ['a late datagram from a host whose store is missing', 20_000_042, ['a2']],
+])('%s is accepted', async (_, seed, without) => {
+  const verdicts = await recorded(seed, ({ check }) => check(without))
+  expect(verdicts.filter(one => one.judgement !== 'accepted')).toEqual([])
+  expect(verdicts.filter(one => one.recording.startsWith('ticket')).length).toBeLessThan(2)
+})
