@@ -26,6 +26,5 @@ export function loadDaemonSpecs(): Promise<Specs> {
   const all = readSources(shippedFolder())
   const roots = all.filter(one => modules.includes(one.module))
   const needed = new Set(closure(all, roots))
-  // The order is kept, because a trace is checked against the first model that has its stacks.
   return loadSources(all.filter(one => needed.has(one)))
 }

@@ -66,7 +66,7 @@ describe('validating a recorded run', () => {
     const events = [...run.values()].flat().filter(line => line.includes('"input"')).length
     expect(judgement.events).toBe(events)
     expect(judgement.properties).toEqual([
-      ...['QuorumOfItsRing', 'RingIds', 'Synchrony', 'StampOrder', 'SameVerdict'],
+      ...['QuorumOfItsRing', 'RingIds'],
       ...[
         'recoveredFirst',
         'storesOneRing',
@@ -135,7 +135,10 @@ describe('validating a recorded run', () => {
           [3, own],
         ]),
       ),
-    ).toMatchObject({ judgement: 'accepted', notes: [expect.stringContaining('lost or stale')] })
+    ).toMatchObject({
+      judgement: 'accepted',
+      notes: expect.arrayContaining([expect.stringContaining('lost or stale')]),
+    })
   })
 
   it('accepts a trace that has lost its tail in a power loss, with a save in it', () => {
@@ -377,8 +380,8 @@ describe('validating a recorded run', () => {
     const model = { ...laws, judgeOf: () => onlyOnce }
     let installed = 0
     const onlyOnce = {
-      properties: ['twice'],
-      notes: [],
+      properties: () => ['twice'],
+      notes: () => [],
       after: (_: number, __: unknown, signals: readonly { kind: string }[]) => {
         installed += signals.filter(signal => signal.kind === 'Regular').length
         return installed > 1 ? { property: 'twice', why: 'a second ring' } : undefined

@@ -170,7 +170,11 @@ test('a ticket whose times are divided by 1,000 is rejected', () => {
   expect(check(nodes, () => true).rejection.rule).toBe('notEarly')
 })
 
-test.each([0, 2])('a parent or a satellite alone has its properties checked', index => {
+test.each([
+  [0, 'RingIds', 'Bonds'],
+  [2, 'Bonds', 'RingIds'],
+])('a parent or a satellite alone has its own properties checked', (index, own, other) => {
   const verdict = check(run('satellite-adopted'), n => n === index)
-  expect(verdict).toMatchObject({ judgement: 'accepted', properties: expect.arrayContaining(['Bonds', 'RingIds']) })
+  expect(verdict).toMatchObject({ judgement: 'accepted', properties: expect.arrayContaining([own]) })
+  expect(verdict.properties).not.toContain(other)
 })

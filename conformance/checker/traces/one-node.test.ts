@@ -22,7 +22,8 @@ it('accepts a cluster of one node', async () => {
     writeFileSync(file, lines.map(one => `${one.line}\n`).join(''))
     const judgement = conform([file], laws)
     expect(judgement).toMatchObject({ judgement: 'accepted', nodes: [1], lives: 1 })
-    expect(judgement.properties).toContain('oneQuorate')
+    expect(judgement.properties).toContain('storesOneRing')
+    expect(judgement.notes.join()).toContain('oneQuorate: there is no other node')
   } finally {
     rmSync(folder, { recursive: true })
   }

@@ -87,7 +87,8 @@ export function configuredCallRules(now: Readonly<Moment>, uncompared: Set<strin
       const name = names.get(one.process) ?? 'call of an agent'
       return { rule: 'agentTimeout', why: `after the timeout of the ${name}, ${one.count} of its processes still ran` }
     }
-    if (one.kind === 'exit' && names.get(one.process)?.includes(' by '))
+    // A call waits for the processes of earlier ones, which may have begun before the trace.
+    if (one.kind === 'exit' && (names.get(one.process)?.includes(' by ') ?? true))
       for (const waiting of fencings) waiting.free = Math.max(waiting.free, now.awake)
     return one.kind === 'spawn' ? spawned(one) : undefined
   }

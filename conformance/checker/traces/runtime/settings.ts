@@ -18,10 +18,9 @@ export function settingRules({ file }: Header, config: VotequorumConfig): RuleCh
     },
     took: ({ outside: { input } }) => {
       const [fault, text] = [first, reread]
-      first = undefined
-      if (input.kind !== 'signal' || input.signal.kind !== 'Reload') return fault
-      reread = undefined
-      return fault ?? (text ? differenceOf(text, ofSettings((input.signal as Reload).settings)) : undefined)
+      first = reread = undefined
+      const reload = input.kind === 'signal' && input.signal.kind === 'Reload' ? (input.signal as Reload) : undefined
+      return fault ?? (text && reload?.succeeded ? differenceOf(text, ofSettings(reload.settings)) : undefined)
     },
   }
 }

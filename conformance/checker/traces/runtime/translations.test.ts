@@ -151,7 +151,7 @@ test('a reload has to take the votes of the file that it has read', () => {
   const reload = votes => [
     {
       seen: [{ kind: 'file', text: recordedLines(file('', 2)) }],
-      signal: { kind: 'Reload', settings: rec(settingsOf(confOf(file('', votes)))) },
+      signal: { kind: 'Reload', succeeded: true, settings: rec(settingsOf(confOf(file('', votes)))) },
     },
   ]
   const rules = () => settingRules({}, configOf(file('')))
