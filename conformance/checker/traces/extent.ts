@@ -8,7 +8,7 @@ import type { Traffic } from './link.ts'
 import { isSimulated } from './runtime/check.ts'
 import { effectLines, limitsOf, uncheckedSignals } from './runtime/effects.ts'
 import { assumptionsOf } from './runtime/report.ts'
-import type { Tally } from './runtime/rules.ts'
+import { noOmissions, type Omissions, type Tally } from './runtime/rules.ts'
 import { type Stretch, wallTimeOf } from './stretch.ts'
 
 const nothing: Tally = { timers: 0, saves: 0, sends: 0, agents: 0, dropped: 0, pauses: 0, longestPause: 0 }
@@ -17,8 +17,7 @@ const nothing: Tally = { timers: 0, saves: 0, sends: 0, agents: 0, dropped: 0, p
 export class Extent {
   readonly tally: Tally = { ...nothing }
   readonly notes = new Set<string>()
-  /** The resources with a call whose parameters were not compared with the CIB. */
-  readonly uncompared = new Set<string>()
+  readonly omissions: Omissions = noOmissions()
   events = 0
   lives = 0
   crashes = 0
@@ -95,7 +94,7 @@ export class Extent {
       ...(this.#lastTimes.size > 0 && { period: { from: this.#from, until: Math.max(...this.#lastTimes.values()) } }),
       gaps: [...untraced.map(node => ({ node, why: 'it has no trace here' })), ...this.#gaps],
       runtime: { ...this.tally, ...this.#traffic, clockOffset, assumptions: assumptionsOf(model) },
-      unobserved: [...this.#unobserved, ...effectLines(this.#signals), ...uncomparedLines([...this.uncompared])],
+      unobserved: [...this.#unobserved, ...effectLines(this.#signals), ...omissionLines(this.omissions)],
       ...(this.#signals.size > 0 && { uncheckedSignals: [...this.#signals.values()].flat() }),
     }
   }
@@ -103,9 +102,12 @@ export class Extent {
 
 const maxNamed = 8
 
-function uncomparedLines(resources: readonly string[]): string[] {
-  if (resources.length === 0) return []
-  const more = resources.length > maxNamed ? ` and ${resources.length - maxNamed} more` : ''
+function omissionLines({ uncompared, unstarted }: Omissions): string[] {
+  const listed = (names: ReadonlySet<string>): string =>
+    [...names].slice(0, maxNamed).join(', ') + (names.size > maxNamed ? ` and ${names.size - maxNamed} more` : '')
   const causes = 'as on a satellite, with a template, or after an earlier daemon has started it'
-  return [`the parameters of some calls of ${resources.slice(0, maxNamed).join(', ')}${more}, ${causes}`]
+  return [
+    ...(uncompared.size > 0 ? [`the parameters of some calls of ${listed(uncompared)}, ${causes}`] : []),
+    ...(unstarted.size > 0 ? [`why some calls of ${listed(unstarted)} failed before their agent ran`] : []),
+  ]
 }

@@ -212,7 +212,7 @@ export class Pass {
     const isInWindow = wallTimeOf(stretch) >= this.#since
     stretch.hasLostPast ||= lostTail === true
     stretch.phase = 'running'
-    stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally, this.#extent.uncompared)
+    stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally, this.#extent.omissions)
     const gap = gapBefore(stretch)
     if (gap) this.#extent.gap(gap)
     if (gap) this.#judges.forgetOthers(stretch, this.#stretches)

@@ -1,13 +1,8 @@
-import type { checkTraceFiles } from '../../../src/cli/conform/traces.ts'
-import { programOf } from '../../../src/cli/conform/traces.ts'
 import { random } from '../../../src/core/random.ts'
 import { compileBriefly } from '../../../src/policy/compile-briefly.ts'
 import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
 import type { Violation, World } from '../../../src/simulate/cluster/world.ts'
-import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
-import { conform } from '../../checker/traces/conform.ts'
-import { lawsOf } from '../../checker/traces/laws.ts'
 import { createCompiler, type FaultyProgram } from '../simulation/faulty-program.ts'
 import type { SuiteResult } from '../suite.ts'
 import { doubtIn, rejectionIn, withRecordedRun } from './simulated.ts'
@@ -30,9 +25,7 @@ export async function faultyRuns(): Promise<SuiteResult> {
   const first = seedBase + seedsPerRange * Number(MUSTER_SEED)
   compileBriefly()
   const mutants = (await simulatedMutants()).filter(one => one.caught.some(name => guarantees.includes(name)))
-  const [compiler, r, specs] = [createCompiler(await shippedSpec()), random(first), programOf(await loadDaemonSpecs())]
-  if (typeof specs === 'string') throw new Error(specs)
-  const laws = await lawsOf(specs)
+  const [compiler, r] = [createCompiler(await shippedSpec()), random(first)]
   const told: string[] = []
   let [broken, rejected] = [0, 0]
   let program: FaultyProgram | undefined
@@ -43,15 +36,13 @@ export async function faultyRuns(): Promise<SuiteResult> {
         r,
       )
     const { spec, groups } = program
-    const checker: typeof checkTraceFiles = async (files, options) =>
-      conform(files, { ...laws, machineOf: spec }, options)
     const watch = guaranteeWatch()
     const line = await withRecordedRun(
       { ...drawTrial({ spec }, first + i), observe: watch.observe },
       async ({ check }) => {
         const violation = watch.violation()
         if (!violation) return undefined
-        const verdicts = await check(undefined, checker)
+        const verdicts = await check()
         broken++
         rejected += Number(rejectionIn(verdicts) !== undefined)
         const verdict =

@@ -1,20 +1,34 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { Recording } from '../../../src/cli/conform/recordings.ts'
-import { type Verdict, verdictsOf } from '../../../src/cli/conform/stored.ts'
-import type { checkTraceFiles } from '../../../src/cli/conform/traces.ts'
 import { type Run, runSchedule } from '../../../src/simulate/cluster/run.ts'
 import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
 import type { World } from '../../../src/simulate/cluster/world.ts'
+import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
+import { conform } from '../../checker/traces/conform.ts'
+import { type Laws, lawsOf } from '../../checker/traces/laws.ts'
+import {
+  type CheckFiles,
+  checkRecordings,
+  type Recording,
+  type Verdict,
+} from '../../checker/traces/sites/recordings.ts'
 import { recordDaemons, type Store, writeStore } from './recording.ts'
 
 export interface RecordedRun {
   readonly run: Run
   /** The names of the machines that have a store. */
   readonly machines: readonly string[]
-  /** Checks the stores as `muster conform` does, without those of these machines. */
-  readonly check: (without?: readonly string[], checker?: typeof checkTraceFiles) => Promise<readonly Verdict[]>
+  /** Checks the stores as `muster conform` does with the trial's specs, without those of these machines. */
+  readonly check: (without?: readonly string[]) => Promise<readonly Verdict[]>
+}
+
+let shipped: Promise<Laws> | undefined
+
+async function shippedLaws(): Promise<Laws> {
+  const { program, diagnostics } = await loadDaemonSpecs()
+  if (!program) throw new Error(`the specs have errors: ${diagnostics[0]?.message}`)
+  return lawsOf(program)
 }
 
 /** Runs a trial whose daemons record themselves. The stores are removed when `use` ends, unless MUSTER_KEEP is set. */
@@ -35,12 +49,15 @@ export async function withRecordedRun<T>(trial: Scheduled, use: (recorded: Recor
     return { machine: store.machine.name, recording, files: writeStore(store, folder) }
   })
 
-  async function check(without?: readonly string[], checker?: typeof checkTraceFiles): Promise<readonly Verdict[]> {
+  async function check(without?: readonly string[]): Promise<readonly Verdict[]> {
     const kept = written.filter(one => !without?.includes(one.machine) && one.files.length > 0)
     const recordings = [...new Set(kept.map(one => one.recording))]
       .sort()
       .map((name): Recording => ({ name, files: kept.flatMap(one => (one.recording === name ? one.files : [])) }))
-    const verdicts = await verdictsOf({ recordings, named: text => text }, {}, checker)
+    shipped ??= shippedLaws()
+    const laws = { ...(await shipped), machineOf: trial.spec }
+    const checkFiles: CheckFiles = async (files, selection) => conform(files, laws, selection)
+    const verdicts = await checkRecordings(recordings, checkFiles)
     if (typeof verdicts === 'string') throw new Error(verdicts)
     return verdicts
   }

@@ -1,6 +1,7 @@
 import { type Dirent, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { isEvidence, type Recording } from '../../../conformance/checker/traces/sites/recordings.ts'
 import { archiveLimits, isFolder } from '../../formats/input/archive.ts'
 import {
   isMusterReport,
@@ -13,11 +14,7 @@ import { unpack } from '../../formats/input/unpack.ts'
 import { parseSegmentName } from '../../trace/segments.ts'
 import { ringsOf } from './rings.ts'
 
-/** Segments that are checked together: those of one ring or ticket, or the evidence of one rejection. */
-export interface Recording {
-  readonly name: string
-  readonly files: readonly string[]
-}
+export type { Recording }
 
 export interface Stored {
   readonly recordings: readonly Recording[]
@@ -89,9 +86,6 @@ function filesIn(folder: string, depth: number, unread: string[]): string[] {
     return []
   }
 }
-
-export const isEvidence = (recording: string): boolean => recording.startsWith('rejected.')
-export const isRing = (recording: string): boolean => /^node(?::\d+)?$/.test(recording)
 
 /** The stores of a floating member, one on each of its hosts, belong to the same recording. */
 function grouped(segments: readonly string[]): Recording[] {

@@ -1,13 +1,13 @@
-import { exitCodes, type Judgement } from '../../../conformance/checker/traces/judgement.ts'
+import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
 import { report } from '../../../conformance/checker/traces/report.ts'
-import { Sites } from '../../../conformance/checker/traces/sites/sites.ts'
+import { checkRecordings, type Verdict } from '../../../conformance/checker/traces/sites/recordings.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import type { ConformOptions } from './options.ts'
-import { isEvidence, isRing, type Stored } from './recordings.ts'
+import type { Stored } from './recordings.ts'
 import { checkTraceFiles, type TraceOptions } from './traces.ts'
 
-export type Verdict = Judgement & { readonly recording: string }
+export type { Verdict }
 
 /** `muster conform` of trace stores. The JSON has the worst verdict at its top, as for one run, and all of them in `recordings`. */
 export async function conformStored(stored: Stored, options: ConformOptions): Promise<number> {
@@ -27,37 +27,18 @@ export async function conformStored(stored: Stored, options: ConformOptions): Pr
   return exitCodes[worst.judgement]
 }
 
-/**
- * Checks each recording, and then the sites against each other, as the recording `sites`. One without events, such as an idle ticket's, is
- * left out unless all are. Returns a text on misuse.
- */
+/** The verdicts on all recordings, with the names that their files have in an archive. Returns a text on misuse. */
 export async function verdictsOf(
-  { recordings, named }: Pick<Stored, 'recordings' | 'named'>,
+  { recordings, named }: Stored,
   options: TraceOptions = {},
-  check: typeof checkTraceFiles = checkTraceFiles,
 ): Promise<Verdict[] | string> {
-  const sites = new Sites(recordings.filter(one => isRing(one.name)).length > 1)
-  const judged: Verdict[] = []
-  for (const { name, files } of recordings) {
-    const following = isEvidence(name) ? {} : { follower: () => sites.follow(name) }
-    const judgement = await check(files, { ...options, ...following })
-    if (typeof judgement === 'string') return judgement
-    judged.push({ recording: name, ...judgement })
-  }
-  const own = judged.map(one => ({ ...one, notes: [...one.notes, ...sites.notes(one.recording)] }))
-  const across = sites.verdict(
-    own.filter(one => !isEvidence(one.recording)),
+  const verdicts = await checkRecordings(
+    recordings,
+    (files, own) => checkTraceFiles(files, { ...options, ...own }),
     options.since,
   )
-  const all = across ? [...own, { recording: 'sites', ...across }] : own
-  const verdicts: Verdict[] = JSON.parse(
-    JSON.stringify(all, (_, value) => (typeof value === 'string' ? named(value) : value)),
-  )
-  return own.every(isEmpty) ? verdicts.slice(0, own.length) : verdicts.filter(one => !isEmpty(one))
-}
-
-function isEmpty(one: Judgement): boolean {
-  return one.judgement === 'undetermined' && one.reasons.every(why => why.includes('no event of that time'))
+  if (typeof verdicts === 'string') return verdicts
+  return JSON.parse(JSON.stringify(verdicts, (_, value) => (typeof value === 'string' ? named(value) : value)))
 }
 
 function worstOf(verdicts: readonly Verdict[], unread: readonly string[]): Verdict {

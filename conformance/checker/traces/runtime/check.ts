@@ -10,7 +10,16 @@ import { deliveryRules } from './deliveries.ts'
 import { fenceRules } from './fence-agents.ts'
 import { outputRules } from './outputs.ts'
 import { planRules } from './plans.ts'
-import { countPause, type Fault, type Moment, type RuleChecker, type Taken, type Tally } from './rules.ts'
+import {
+  countPause,
+  type Fault,
+  type Moment,
+  noOmissions,
+  type Omissions,
+  type RuleChecker,
+  type Taken,
+  type Tally,
+} from './rules.ts'
 import { settingRules } from './settings.ts'
 import { ticketRules } from './tickets.ts'
 import { timerRules } from './timers.ts'
@@ -27,15 +36,14 @@ export function isSimulated({ observed, model }: Header, time: number): boolean 
   return !observed && model !== undefined && time < 1e11
 }
 
-/** `uncompared` gets the resources with an agent call whose parameters could not be compared with the CIB. */
 export function runtimeChecker(
   opened: Opened,
   time: number,
   tally: Tally,
-  uncompared: Set<string> = new Set(),
+  omissions: Omissions = noOmissions(),
 ): RuntimeChecker {
   const now: Moment = { time, previous: time, awake: time }
-  const checkers = isSimulated(opened.header, time) ? [] : checkersOf(opened, now, tally, uncompared)
+  const checkers = isSimulated(opened.header, time) ? [] : checkersOf(opened, now, tally, omissions)
   let paused = 0
   return {
     check: ({ time, input, seen = [] }, taken) => {
@@ -65,7 +73,7 @@ function checkersOf(
   { header, node, snapshot }: Opened,
   now: Moment,
   tally: Tally,
-  uncompared: Set<string>,
+  omissions: Omissions,
 ): RuleChecker[] {
   const { stack } = node
   const has = (name: string): boolean => header.observes !== undefined && stack.machines.some(one => one.name === name)
@@ -89,6 +97,6 @@ function checkersOf(
     ...ofHost,
     agentRules(running, now, tally),
     fenceRules(valuesOf('Fencer', 'attempts').length > 0, tally),
-    ...(has('Executor') ? [configuredCallRules(now, uncompared)] : []),
+    ...(has('Executor') ? [configuredCallRules(now, omissions)] : []),
   ]
 }

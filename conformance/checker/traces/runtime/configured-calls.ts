@@ -1,11 +1,11 @@
-import { agentActionOf } from '../../../../gen/cluster/fence-devices.ts'
+import { agentActionOf, isQuery } from '../../../../gen/cluster/fence-devices.ts'
 import type { Shoot, Shot } from '../../../../gen/cluster/fencer.ts'
-import type { Execute, Planned, Run } from '../../../../gen/cluster/messages.ts'
+import type { Ended, Execute, Planned, Run } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import type { Named } from '../../../../src/core/machine.ts'
 import type { Observation, Spawn } from '../../../../src/trace/observations.ts'
 import { fenceTasks, nameOf, nameOfJob, queries } from './agents.ts'
-import { type Fault, lateSlack, type Moment, type RuleChecker } from './rules.ts'
+import { type Fault, lateSlack, type Moment, type Omissions, type RuleChecker } from './rules.ts'
 
 interface Fencing {
   readonly call: Shoot
@@ -19,6 +19,8 @@ interface Fencing {
 const hasOwnTimeout = ({ task, interval }: Job): boolean =>
   /^migrate_/.test(task) || (task === 'monitor' && interval === 0)
 const earlySlack = 5
+/** The execution statuses above this one are errors. */
+const cancelled = 1
 const maxTimerMs = 2 ** 31 - 1
 const maxRemembered = 1024
 
@@ -26,8 +28,8 @@ const maxRemembered = 1024
  * `agentInput` and `agentDelay`, and the configured part of `agentTimeout`. The timeouts are those of the replay. The parameters may be
  * secret, so the node itself has compared them: see `Configured`.
  */
-export function configuredCallRules(now: Readonly<Moment>, uncompared: Set<string>): RuleChecker {
-  const jobs = new Map<string, { readonly job: Job; readonly time: number }>()
+export function configuredCallRules(now: Readonly<Moment>, { uncompared, unstarted }: Omissions): RuleChecker {
+  const jobs = new Map<string, { readonly job: Job; readonly time: number; hasBegun?: true }>()
   /** The recurring operations that were ordered under the CIB of the latest plan. Others follow the changes of their timeout. */
   const current = new Set<string>()
   const names = new Map<number, string>()
@@ -53,6 +55,7 @@ export function configuredCallRules(now: Readonly<Moment>, uncompared: Set<strin
     const call = jobs.get(name)
     if (!call) return undefined
     const { job } = call
+    call.hasBegun = true
     const [least = 0] = configured?.delay ?? []
     if (time - call.time < least - earlySlack) return early(name, time - call.time, least)
     // The stop of an orphan has no operations, and a device may have a timeout of its own.
@@ -93,6 +96,12 @@ export function configuredCallRules(now: Readonly<Moment>, uncompared: Set<strin
     return one.kind === 'spawn' ? spawned(one) : undefined
   }
 
+  function jobEnded({ job, ending }: Ended): void {
+    const call = jobs.get(nameOfJob(job))
+    jobs.delete(nameOfJob(job))
+    if (call && !call.hasBegun && ending.status > cancelled) unstarted.add(job.name)
+  }
+
   function hear(signal: Named): void {
     if (signal.kind === 'Run') jobs.set(nameOfJob((signal as Run).job), { job: (signal as Run).job, time: now.time })
     if (signal.kind === 'Execute' && (signal as Execute).job.interval > 0)
@@ -113,6 +122,9 @@ export function configuredCallRules(now: Readonly<Moment>, uncompared: Set<strin
     took: ({ outside: { input }, signals }) => {
       const shot = input.kind === 'signal' && input.signal.kind === 'Shot' ? (input.signal as Shot) : undefined
       const ended = shot && fencings.find(({ call }) => call.device === shot.device && call.node === shot.node)
+      const isLone = !fencings.some(one => one !== ended && one.call.device === shot?.device)
+      if (ended && !ended.hasBegun && isLone && !isQuery(ended.call.action)) unstarted.add(ended.call.device)
+      if (input.kind === 'signal' && input.signal.kind === 'Ended') jobEnded(input.signal as Ended)
       if (ended) fencings = fencings.filter(one => one !== ended)
       for (const signal of signals) hear(signal)
       return undefined

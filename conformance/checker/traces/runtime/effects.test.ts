@@ -18,7 +18,7 @@ const lists = [
 const machines = await generatedMachines([...new Set(lists.flat())])
 const namesOf = (list, what) => list.flatMap(name => machines.get(name)[what].map(shape => shape.name))
 const emitted = new Set(namesOf([...machines.keys()], 'emits'))
-const listed = [...Object.keys(observedSignals), ...Object.values(unobservedSignals).flatMap(list => list.split(/\s+/))]
+const listed = [...Object.keys(observedSignals), ...Object.values(unobservedSignals).flat()]
 
 /** The names that the runtime has as keys of a table of handlers, or compares with a kind. */
 function handled() {

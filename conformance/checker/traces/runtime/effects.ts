@@ -21,32 +21,56 @@ export const observedSignals: Readonly<Record<string, Fault['rule']>> = {
 const reports = 'the log, the status, the metrics and alert agents'
 
 /** By effect, the signals that ask for it. Whatever the runtime answers is replayed as it was recorded. */
-export const unobservedSignals: Readonly<Record<string, string>> = {
-  'answers and membership events for clients': `CpgAnswer CpgConfchg CpgTotemConfchg ViewAnswer ViewEvent ViewDropped ViewLeft
-    QuorumChanged QuorumReported QuorumForwarded NodeListChanged ExpectedVotesChanged Answered Info NoInfo VotesReported CfgAnswered
-    ShutdownProposed ShutdownVetoed Answer FenceAnswer AttributeUpdated TicketStopped Declined HandedOver RevokeCompleted MembersUnsettled
-    MembersForced SatellitesSteered Attached Detached Synchronized`,
-  'exits, reloads and changes of peers or keys': `Released MayExit KillOrdered ShutdownOrdered ShutdownAnnounced ShutdownEscalated
-    FencedAlive Incompatible TurnedAway RingExhausted Departing ReloadOrdered KeyChangeOrdered PeersAre ContactsChanged Leave Release
-    Linked Unlinked`,
-  'the watchdog device': 'ArmWatchdog FeedWatchdog DisarmWatchdog WatchdogStarved',
-  'the choice of fence devices, and the end of a call that is no longer wanted':
-    'Survey CallRevoked ConsentAsked SelfFencing',
-  'what the runtime reads or computes for the machines': `ReadClock DateEvent CheckSpace CibWanted CompareParameters AbandonPlan Planned
-    PayloadQueued ReadCib SurveyCluster Prepare Supplied`,
-  'the files beside the state':
-    'SaveCib FirstCib RemoteStarted StateSetAside Superseded Discarded Loaded Reconfigured ConfirmationDecided',
-  "a ticket's handler": 'RunHandler KillHandler',
-  [reports]: `GatherEntered DeliveriesStalled Straggling Regular Transitional Judged Deferred NoSpace NodesCorrected Revised Stale
-    Acknowledged InForce SwitchOnTimedOut LeftSwitchedOff FencingPostponed GraceExpired ActivationRefused RolesDropped TicketHeldBack
-    PlansDiffer PlanFailed SatelliteIdTaken SatelliteLost SatelliteLeft Adopted OlderParent Orphaned ParentLeft Reached Missed
-    SiteUnavailable CheckLease ElectorateChanged SeveralOwners Announced Obey FencingWanted FencingFailed FencingOver WriteTicket DrainTicket
-    Published Deliver RemoteRan AttributesAre FallbackBegun Amend RosterIs LeaseExpired Announce Proceed`,
+// biome-ignore format: one name a line would take 130 lines
+export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
+  'answers and membership events for clients': [
+    'CpgAnswer', 'CpgConfchg', 'CpgTotemConfchg', 'ViewAnswer', 'ViewEvent', 'ViewDropped', 'ViewLeft', 'QuorumChanged',
+    'QuorumReported', 'QuorumForwarded', 'NodeListChanged', 'ExpectedVotesChanged', 'Answered', 'Info', 'NoInfo',
+    'VotesReported', 'CfgAnswered', 'ShutdownProposed', 'ShutdownVetoed', 'Answer', 'FenceAnswer', 'AttributeUpdated',
+    'TicketStopped', 'Declined', 'HandedOver', 'RevokeCompleted', 'MembersUnsettled', 'MembersForced',
+    'SatellitesSteered', 'Attached', 'Detached', 'Synchronized',
+  ],
+  'exits, reloads and changes of peers or keys': [
+    'Released', 'MayExit', 'KillOrdered', 'ShutdownOrdered', 'ShutdownAnnounced', 'ShutdownEscalated', 'FencedAlive',
+    'Incompatible', 'TurnedAway', 'RingExhausted', 'Departing', 'ReloadOrdered', 'KeyChangeOrdered', 'PeersAre',
+    'ContactsChanged', 'Leave', 'Release', 'Linked', 'Unlinked',
+  ],
+  'the watchdog device': [
+    'ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved',
+  ],
+  'the choice of fence devices, and the end of a call that is no longer wanted': [
+    'Survey', 'CallRevoked', 'ConsentAsked', 'SelfFencing',
+  ],
+  'what the runtime reads or computes for the machines': [
+    'ReadClock', 'DateEvent', 'CheckSpace', 'CibWanted', 'CompareParameters', 'AbandonPlan', 'Planned', 'PayloadQueued',
+    'ReadCib', 'SurveyCluster', 'Prepare', 'Supplied',
+  ],
+  'the files beside the state': [
+    'SaveCib', 'FirstCib', 'RemoteStarted', 'StateSetAside', 'Superseded', 'Discarded', 'Loaded', 'Reconfigured',
+    'ConfirmationDecided',
+  ],
+  "a ticket's handler": [
+    'RunHandler', 'KillHandler',
+  ],
+  [reports]: [
+    'GatherEntered', 'DeliveriesStalled', 'Straggling', 'Regular', 'Transitional', 'Judged', 'Deferred', 'NoSpace',
+    'NodesCorrected', 'Revised', 'Stale', 'Acknowledged', 'InForce', 'SwitchOnTimedOut', 'LeftSwitchedOff',
+    'FencingPostponed', 'GraceExpired', 'ActivationRefused', 'RolesDropped', 'TicketHeldBack', 'PlansDiffer',
+    'PlanFailed', 'SatelliteIdTaken', 'SatelliteLost', 'SatelliteLeft', 'Adopted', 'OlderParent', 'Orphaned',
+    'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
+    'Announced', 'Obey', 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
+    'Deliver', 'RemoteRan', 'AttributesAre', 'FallbackBegun', 'Amend', 'RosterIs', 'LeaseExpired', 'Announce',
+    'Proceed',
+  ],
 }
+
+const requests = 'how the requests of clients and operators become signals'
 
 /** By machine, the parts of its observed effects and of its settings that no rule covers. */
 const limits: Readonly<Record<string, string>> = {
   Votequorum: 'the settings of corosync.conf that do not decide quorum',
+  Cfg: requests,
+  Candidacy: requests,
   Cpg: "the bytes of group messages, their way from the control socket to a client, and corosync's libraries",
   Controller: 'the translation of the CIB for the scheduler, and the content of states over 64 KiB',
   Executor:
@@ -54,13 +78,11 @@ const limits: Readonly<Record<string, string>> = {
   TicketWriter: 'the settings of booth.conf, and what a cluster makes of the write of a ticket',
 }
 
-const namesIn = (list: string): string[] => list.split(/\s+/)
-
 /** The signals of a daemon's stack whose effects its trace does not show, by effect. */
 export function uncheckedSignals({ machines }: Stack): [effect: string, signals: string[]][] {
   const emitted = new Set(machines.flatMap(one => one.emits.map(shape => shape.name)))
   return Object.entries(unobservedSignals)
-    .map(([effect, list]): [string, string[]] => [effect, namesIn(list).filter(name => emitted.has(name))])
+    .map(([effect, list]): [string, string[]] => [effect, list.filter(name => emitted.has(name))])
     .filter(([, signals]) => signals.length > 0)
 }
 

@@ -63,6 +63,16 @@ export interface Tally {
   longestPause: number
 }
 
+/** The resources and devices with a call that the rules could not check. */
+export interface Omissions {
+  /** Its parameters were not compared with the CIB. */
+  readonly uncompared: Set<string>
+  /** It failed without a process. The node may refuse a call, and a trace does not show why. */
+  readonly unstarted: Set<string>
+}
+
+export const noOmissions = (): Omissions => ({ uncompared: new Set(), unstarted: new Set() })
+
 /** Some of the rules, for one stretch of a trace. A fault is returned once, so checking can go on after it. */
 export interface RuleChecker {
   readonly saw?: (observation: Observation) => Fault | undefined

@@ -8,6 +8,7 @@ import { Witness } from '../../../../src/runtime/host/witness.ts'
 import { recordedLines } from '../../../../src/trace/conf-lines.ts'
 import { configuredCallRules } from './configured-calls.ts'
 import { deliveryRules } from './deliveries.ts'
+import { noOmissions } from './rules.ts'
 import { settingRules } from './settings.ts'
 import { ticketRules } from './tickets.ts'
 
@@ -68,13 +69,19 @@ test.each([
   ],
   ['agentTimeout: the reboot of beta by power got a timeout of 20000 ms', [shoots, fences(3000, 20_000)]],
 ])('a call of an agent, case %#: %s', (fault, steps) => {
-  expect(faultOf(now => configuredCallRules(now, new Set()), steps)).toContain(fault)
+  expect(faultOf(now => configuredCallRules(now, noOmissions()), steps)).toContain(fault)
 })
 
-test('a call that was not compared with the CIB is named', () => {
-  const uncompared = new Set()
-  faultOf(now => configuredCallRules(now, uncompared), [runs, { seen: [agent] }])
-  expect([...uncompared]).toEqual(['web'])
+test('calls that were not compared with the CIB, or that failed without a process, are named', () => {
+  const omissions = noOmissions()
+  const fails = name => ({ signal: { kind: 'Ended', job: { ...job, name }, ending: { status: 4 } } })
+  const other = { signals: [{ kind: 'Run', job: { ...job, name: 'db' } }] }
+  const shot = { signal: { kind: 'Shot', device: 'power', node: 2, done: false } }
+  faultOf(
+    now => configuredCallRules(now, omissions),
+    [runs, { seen: [agent] }, fails('web'), other, fails('db'), shoots, shot],
+  )
+  expect(omissions).toEqual({ uncompared: new Set(['web']), unstarted: new Set(['db', 'power']) })
 })
 
 const writes = entry => ({ signals: [{ kind: 'WriteCib', entry, validFor: 5000, repeated: false }] })
