@@ -3,6 +3,7 @@
 use policy/ocf: taskStop
 use cluster/stacks: CorosyncController, CorosyncRemote, CorosyncWhole
 use satellite/stacks: CorosyncSatellite
+use cluster/controller: Controller
 use cluster/messages: Cluster
 use cluster/migration: migratable
 use cluster/outcomes: NodeHistory, runs
@@ -39,6 +40,11 @@ fn isGone(cluster: Cluster, node: Node): bool = match get(cluster.hosts, node) {
   }
 }
 
+/// A satellite's report changes the status without a new sequence number. A member whose plan has failed lacks the actions that the others
+/// have begun, until a new ring exchanges the status.
+fn isComparable(n: Controller): bool =
+  n.phase == Acting and not n.awaitingSatellites and not n.planFailed and n.dissenter == None
+
 model Resources3 {
   nodes members: 3 of CorosyncController {
     Evs { peers: members },
@@ -66,8 +72,8 @@ model Resources3 {
     forall a, b in members:
       a.up
         and b.up
-        and a.Controller.phase == Acting
-        and b.Controller.phase == Acting
+        and isComparable(a)
+        and isComparable(b)
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         and a.replica.cluster.cib.quorate
@@ -92,18 +98,6 @@ model ResourcesBeyond of Resources3 {
 model ResourcesRemote of ResourcesBeyond {
   nodes members: 3
   nodes satellites: 2 of CorosyncRemote { Cpg { enabled: true } }
-  /// A satellite's report changes the status without a new sequence number, so members that await satellites are not compared.
-  always agreed:
-    forall a, b in members:
-      a.up
-        and b.up
-        and a.Controller.phase == Acting
-        and b.Controller.phase == Acting
-        and a.Controller.ring == b.Controller.ring
-        and a.replica.place == b.replica.place
-        and a.replica.cluster.cib.quorate
-        and not (a.Controller.awaitingSatellites or b.Controller.awaitingSatellites)
-        implies a.replica == b.replica
 }
 
 /// Has one satellite of each kind.

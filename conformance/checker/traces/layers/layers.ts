@@ -7,7 +7,7 @@ import type { TModel, TProgram, TProperty } from '../../../../src/lang/typed.ts'
 import { daemonStacks } from '../../../../src/spec-loader/daemons.ts'
 import { readsOf } from '../reads.ts'
 
-/** The models that declare them. A derived model precedes its base, whose property of the same name it replaces. */
+/** The models that declare them. A derived model precedes its base, whose property of the same name it may replace. */
 const sources = ['Three', 'ResourcesRemote', 'Resources3', 'Beyond32', 'MemberRecorded']
 
 /** The recordings without which a property cannot be violated. */
