@@ -30,6 +30,7 @@ import { mpi } from './mpi/suite.ts'
 import { oracle } from './oracle/suite.ts'
 import { missingData } from './outside-data.ts'
 import { pacemakerOutputs } from './pacemaker-outputs/suite.ts'
+import { drawnFaults } from './planted/drawn-suite.ts'
 import { planted } from './planted/suite.ts'
 import { policyRandom } from './policy/random-suite.ts'
 import { policy } from './policy/suite.ts'
@@ -61,6 +62,8 @@ import { timelines } from './timelines/suite.ts'
 import { tlaReferences } from './tla/references.ts'
 import { tla } from './tla/suite.ts'
 import { recordTraces, traces } from './traces/suite.ts'
+import { correctRuns } from './verdicts/correct-runs.ts'
+import { faultyRuns } from './verdicts/faulty-runs.ts'
 import { viewer } from './viewer/suite.ts'
 import { views } from './views/suite.ts'
 import { wire } from './wire/suite.ts'
@@ -112,6 +115,8 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   simulation,
   'simulation-gate': simulationGate,
   'simulation-mutants': simulationMutants,
+  verdicts: correctRuns,
+  'verdicts-mutants': faultyRuns,
   'policy-random': policyRandom,
   'policy-tables': policyTables,
   'cib-texts': cibTexts,
@@ -132,6 +137,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   listeners: listenersLive,
   runtime,
   planted,
+  'planted-drawn': drawnFaults,
 }
 
 /** These suites run daemons and measure time, so they run one at a time. All others only compute. */
@@ -162,6 +168,7 @@ const daemons = [
   'corosync-ipc',
   'listeners',
   'planted',
+  'planted-drawn',
 ]
 
 /** These suites need a machine image or take long, and run only when they are named. */
@@ -169,6 +176,7 @@ const byNameOnly = [
   ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
   ...['resources-on-satellites', 'views'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
+  ...['verdicts-mutants', 'planted-drawn'],
 ]
 
 export interface Options {

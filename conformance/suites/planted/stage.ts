@@ -55,10 +55,27 @@ export class Stage {
     return (await ask(controlPath(this.file('1')), request, timeoutMs)) as T
   }
 
-  /** A condition that throws does not hold yet. Closing the stage ends the wait. */
+  /** A condition that throws does not hold yet. Closing the stage ends the wait, and the exit of node 1 fails it. */
   async until(what: string, holds: () => Promise<unknown>): Promise<void> {
-    if (!(await until(() => this.#isClosed || holds().catch(() => false), timeoutMs, 200)))
+    const isGone = (): boolean => !this.#isClosed && !this.running().includes(1)
+    if (!(await until(() => this.#isClosed || isGone() || holds().catch(() => false), timeoutMs, 200)))
       throw new Error(`timed out waiting until ${what}`)
+    if (isGone()) throw new Error(`node 1 has exited before ${what}`)
+  }
+
+  /** Runs `work` once, and waits for its end. */
+  within(what: string, work: () => Promise<void>): Promise<void> {
+    let isDone = false
+    work().then(
+      () => (isDone = true),
+      () => undefined,
+    )
+    return this.until(what, async () => isDone)
+  }
+
+  /** The ids of the daemons that are running. */
+  running(): number[] {
+    return [...this.#daemons].flatMap(([id, daemon]) => (daemon.up() ? [id] : []))
   }
 
   /** The segments of the daemons' stores, or the trace files of `muster run`. */

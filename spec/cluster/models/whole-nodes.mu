@@ -1,15 +1,16 @@
-/// Whole nodes with resources. Recorded runs are checked against these models, which have too many states to explore.
+/// Whole nodes with resources. Recorded runs are checked against the properties of these models, which have too many states to explore.
 
 use policy/ocf: taskStop
 use cluster/stacks: CorosyncController, CorosyncRemote, CorosyncWhole
 use satellite/stacks: CorosyncSatellite
+use cluster/controller: Controller
 use cluster/messages: Cluster
 use cluster/migration: migratable
 use cluster/outcomes: NodeHistory, runs
 use policy/cib: Cib, OpHistoryEntry
 use cluster/models/cibs: cluster
 use cluster/properties: ChangesKept
-use cluster/models/evidence: RecordedActivity, RecordedFencing
+use cluster/models/evidence: RecordedActivity, RecordedFencing, mayIsolate
 use votequorum/properties: QuorumOfItsRing
 use totem/models/evs: RingIds
 use satellite/models/satellite: Bonds, Forwarded
@@ -39,6 +40,11 @@ fn isGone(cluster: Cluster, node: Node): bool = match get(cluster.hosts, node) {
   }
 }
 
+/// A satellite's report changes the status without a new sequence number. A member whose plan has failed lacks the actions that the others
+/// have begun, until a new ring exchanges the status.
+fn isComparable(n: Controller): bool =
+  n.phase == Acting and not n.awaitingSatellites and not n.planFailed and n.dissenter == None
+
 model Resources3 {
   nodes members: 3 of CorosyncController {
     Evs { peers: members },
@@ -50,7 +56,8 @@ model Resources3 {
     crashes <= 1
   }
   monitors RingIds, QuorumOfItsRing, RecordedActivity, RecordedFencing, ChangesKept
-  /// A single-instance resource runs on two nodes only if one of them regards the other as cleanly down.
+  /// A single-instance resource runs on two nodes only if one of them regards the other as cleanly down. Where fencing isolates, a
+  /// node returns with its resources still active, so only `RecordedActivity` applies.
   always runsOnce:
     no a, b in members:
       a.up
@@ -59,13 +66,14 @@ model Resources3 {
         and alone(a.own, a.replica.cluster.cib) meets alone(b.own, b.replica.cluster.cib)
         and not isGone(b.replica.cluster, a.id)
         and not isGone(a.replica.cluster, b.id)
+        and not mayIsolate(a.replica.cluster.cib)
   /// Members at the same point of the total order have the same replica.
   always agreed:
     forall a, b in members:
       a.up
         and b.up
-        and a.Controller.phase == Acting
-        and b.Controller.phase == Acting
+        and isComparable(a)
+        and isComparable(b)
         and a.Controller.ring == b.Controller.ring
         and a.replica.place == b.replica.place
         and a.replica.cluster.cib.quorate
@@ -90,18 +98,6 @@ model ResourcesBeyond of Resources3 {
 model ResourcesRemote of ResourcesBeyond {
   nodes members: 3
   nodes satellites: 2 of CorosyncRemote { Cpg { enabled: true } }
-  /// A satellite's report changes the status without a new sequence number, so members that await satellites are not compared.
-  always agreed:
-    forall a, b in members:
-      a.up
-        and b.up
-        and a.Controller.phase == Acting
-        and b.Controller.phase == Acting
-        and a.Controller.ring == b.Controller.ring
-        and a.replica.place == b.replica.place
-        and a.replica.cluster.cib.quorate
-        and not (a.Controller.awaitingSatellites or b.Controller.awaitingSatellites)
-        implies a.replica == b.replica
 }
 
 /// Has one satellite of each kind.

@@ -1,12 +1,13 @@
-import { exitCodes, type Judgement } from '../../../conformance/checker/traces/judgement.ts'
+import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
 import { report } from '../../../conformance/checker/traces/report.ts'
+import { checkRecordings, type Verdict } from '../../../conformance/checker/traces/sites/recordings.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import type { ConformOptions } from './options.ts'
 import type { Stored } from './recordings.ts'
 import { checkTraceFiles, type TraceOptions } from './traces.ts'
 
-export type Verdict = Judgement & { readonly recording: string }
+export type { Verdict }
 
 /** `muster conform` of trace stores. The JSON has the worst verdict at its top, as for one run, and all of them in `recordings`. */
 export async function conformStored(stored: Stored, options: ConformOptions): Promise<number> {
@@ -26,23 +27,18 @@ export async function conformStored(stored: Stored, options: ConformOptions): Pr
   return exitCodes[worst.judgement]
 }
 
-/** Checks each recording separately. One without events, such as an idle ticket's, is left out unless all are. Returns a text on misuse. */
+/** The verdicts on all recordings, with the names that their files have in an archive. Returns a text on misuse. */
 export async function verdictsOf(
   { recordings, named }: Stored,
   options: TraceOptions = {},
 ): Promise<Verdict[] | string> {
-  const verdicts: Verdict[] = []
-  for (const { name, files } of recordings) {
-    const judgement = await checkTraceFiles(files, options)
-    if (typeof judgement === 'string') return judgement
-    const renamed = JSON.stringify(judgement, (_, value) => (typeof value === 'string' ? named(value) : value))
-    verdicts.push({ recording: name, ...JSON.parse(renamed) })
-  }
-  return verdicts.every(isEmpty) ? verdicts : verdicts.filter(one => !isEmpty(one))
-}
-
-function isEmpty(one: Judgement): boolean {
-  return one.judgement === 'undetermined' && one.reasons.every(why => why.includes('no event of that time'))
+  const verdicts = await checkRecordings(
+    recordings,
+    (files, own) => checkTraceFiles(files, { ...options, ...own }),
+    options.since,
+  )
+  if (typeof verdicts === 'string') return verdicts
+  return JSON.parse(JSON.stringify(verdicts, (_, value) => (typeof value === 'string' ? named(value) : value)))
 }
 
 function worstOf(verdicts: readonly Verdict[], unread: readonly string[]): Verdict {

@@ -17,9 +17,14 @@ export const rules = {
   sent: 'The transport gets the messages of each step, in order, and no others.',
   received: 'A received message was sent. Over an ordered link it arrives once, and in order.',
   agentCalled: 'An agent runs only for a call of the spec, with its action and its resource or target.',
+  agentInput: 'An agent gets the parameters and the plug that the CIB has for it.',
+  agentDelay: 'An agent starts after its configured delay.',
   agentResult: 'Each call gets one result, which is the one that its process gave.',
-  agentTimeout: 'A call neither times out early nor outlasts its timeout.',
+  agentTimeout: 'A call has its configured timeout, does not time out early, and leaves no process beyond it.',
   planned: 'A plan fails only if it fails in the replay too.',
+  ticketWritten: "A site's CIB is told what the spec writes of a ticket, with no longer lease.",
+  delivered: 'The clients are given the group messages of each step, in order, and no others.',
+  asConfigured: 'The settings that decide quorum are those of the recorded corosync.conf.',
 } as const
 
 export interface Fault {
@@ -57,6 +62,16 @@ export interface Tally {
   pauses: number
   longestPause: number
 }
+
+/** The resources and devices with a call that the rules could not check. */
+export interface Omissions {
+  /** Its parameters were not compared with the CIB. */
+  readonly uncompared: Set<string>
+  /** It failed without a process. The node may refuse a call, and a trace does not show why. */
+  readonly unstarted: Set<string>
+}
+
+export const noOmissions = (): Omissions => ({ uncompared: new Set(), unstarted: new Set() })
 
 /** Some of the rules, for one stretch of a trace. A fault is returned once, so checking can go on after it. */
 export interface RuleChecker {
