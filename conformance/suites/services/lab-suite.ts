@@ -26,7 +26,7 @@ interface LabSuite {
   readonly hidesPacemaker?: true
   readonly packages?: typeof packages
   /** Makes the stack for a checkout; `muster` by default. */
-  readonly musterOf?: typeof muster
+  readonly musterOf?: (name: string, checkout: string) => Stack
 }
 
 /** A file of each Debian package that these suites need. */

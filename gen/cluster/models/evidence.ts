@@ -12,6 +12,7 @@ import {
   get,
   has,
   indices,
+  intersect,
   keysOf,
   only,
   pairs,
@@ -33,9 +34,10 @@ import {
   takeStep,
 } from '../../../src/core/reduce.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Released, ReleasedShape } from '../../cluster/controller.ts'
+import { providedBy } from '../../cluster/fence-devices.ts'
 import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
 import { type ConfirmationDecided, ConfirmationDecidedShape } from '../../cluster/gate/confirmation.ts'
 import { lastAction } from '../../cluster/history-entries.ts'
@@ -54,8 +56,9 @@ import {
   ReplicaShape,
 } from '../../cluster/messages.ts'
 import { type Own, OwnShape } from '../../cluster/outcomes.ts'
-import { type Role, RoleShape, activated, deactivated, withinLimit } from '../../cluster/properties.ts'
+import { type Role, RoleShape, activated, deactivated, placesOf, withinLimit } from '../../cluster/properties.ts'
 import { type RemoteStarted, RemoteStartedShape } from '../../cluster/remote-executor.ts'
+import type { Cib } from '../../policy/cib.ts'
 import {
   exitNotRunning,
   exitOk,
@@ -81,14 +84,14 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 const file = 'spec/cluster/models/evidence.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/evidence.mu:36 */
+/** spec/cluster/models/evidence.mu:42 */
 export type ResumedController = Rec & {
   readonly kind: 'ResumedController'
   readonly own: Own
   readonly replica: Replica
 }
 
-/** spec/cluster/models/evidence.mu:37 */
+/** spec/cluster/models/evidence.mu:43 */
 export type ResumedRemoteExecutor = Rec & { readonly kind: 'ResumedRemoteExecutor' }
 
 export const ResumedControllerShape: RecordShape = {
@@ -109,13 +112,13 @@ const Role$ = maker<Role>('resource', 'promoted')
 
 /**
  * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
- * (spec/cluster/models/evidence.mu:19)
+ * (spec/cluster/models/evidence.mu:21)
  */
 export function limitsIn(work: Work_): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '22:20')
-    const top = itemAt(work.resources, topOf(work, r), '23:15')
+    const resource = itemAt(work.resources, r, '24:20')
+    const top = itemAt(work.resources, topOf(work, r), '25:15')
     if (resource.sort === 'Primitive' && !resource.device && (resource.needs === 'Fencing' || !work.options.fencing)) {
       if (top.sort !== 'Clone') {
         const key = Role$({ resource: resource.name, promoted: false })
@@ -128,6 +131,14 @@ export function limitsIn(work: Work_): SortedMap<Role, number> {
     }
   }
   return limits
+}
+
+/**
+ * Whether fencing may leave a node running without its storage. Its resources then stay active, and do not count.
+ * (spec/cluster/models/evidence.mu:39)
+ */
+export function mayIsolate(cib: Cib): boolean {
+  return cib.resources.items.some(r => r.class === 'stonith' && providedBy(cib, r) === 'unfencing')
 }
 
 export interface RecordedActivityConfig {}
@@ -146,6 +157,12 @@ export interface RecordedActivityState {
    * What ran on the nodes that an operator has declared to be off. It counts again if such a daemon forms another ring.
    */
   readonly declaredOff: SortedMap<Role, SortedSet<NodeId>>
+  /**
+   * The part of `active` that a node has itself started or promoted. Only that counts where fencing isolates, since a node that merely
+   * finds a resource active may be isolated.
+   */
+  readonly begun: SortedMap<Role, SortedSet<NodeId>>
+  readonly isolates: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -163,6 +180,8 @@ function freshOfRecordedActivity(): RecordedActivityState {
     crashed: emptySet<NodeId>(),
     unrecorded: emptySet<NodeId>(),
     declaredOff: emptyMap<Role, SortedSet<NodeId>>(),
+    begun: emptyMap<Role, SortedSet<NodeId>>(),
+    isolates: false,
     armed: emptySet(),
   }
 }
@@ -177,6 +196,8 @@ function copyOfRecordedActivity(state: RecordedActivityState): Open<RecordedActi
     crashed: state.crashed,
     unrecorded: state.unrecorded,
     declaredOff: state.declaredOff,
+    begun: state.begun,
+    isolates: state.isolates,
     armed: state.armed,
   }
 }
@@ -187,6 +208,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .with('start', () => () => {})
     .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
     .with('Finished', () => (x, { body, at }) => onFinished(x, body as Finished, at))
+    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
     .with('Announced', () => onlyFor(
       'word',
@@ -206,76 +228,90 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:64 */
+/** spec/cluster/models/evidence.mu:79 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
-  state.limits = x.wrote(4, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(5, valueAt(state.limits, node, '66:15'))
-  state.fences = x.wrote(6, transition.work.options.startupFencing)
-  if (x.asked(7, !state.fences)) {
+  state.limits = x.wrote(7, put(state.limits, node, limitsIn(transition.work)))
+  state.latest = x.wrote(8, valueAt(state.limits, node, '81:15'))
+  state.isolates = x.wrote(9, state.isolates || transition.work.options.unfencing)
+  state.fences = x.wrote(10, transition.work.options.startupFencing)
+  if (x.asked(11, !state.fences)) {
     clearAll(x, state.crashed)
   }
-  state.crashed = x.wrote(8, emptySet<NodeId>())
+  state.crashed = x.wrote(12, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/evidence.mu:71 */
+/** spec/cluster/models/evidence.mu:87 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
-  if (!x.asked(9, ending.status === statusDone && job.task !== taskNotify)) return x.refuse(9)
+  if (!x.asked(13, ending.status === statusDone && job.task !== taskNotify)) return x.refuse(13)
   const started2 = Role$({ resource: job.name, promoted: false })
   const primary = alter(started2, { promoted: true })
   const role = job.task === taskPromote || ending.code === exitPromoted ? primary : started2
-  state.declaredOff = x.wrote(10, deactivated(state.declaredOff, setOf<Role>([started2, primary]), node))
-  if (x.asked(11, ending.code === exitNotRunning || job.task === taskStop && ending.code === exitOk)) {
-    state.active = x.wrote(12, deactivated(state.active, setOf<Role>([started2, primary]), node))
-  } else if (x.asked(13, among<number>(ending.code, exitOk, exitPromoted))) {
-    state.active = x.wrote(14, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
+  state.declaredOff = x.wrote(14, deactivated(state.declaredOff, setOf<Role>([started2, primary]), node))
+  if (x.asked(15, ending.code === exitNotRunning || job.task === taskStop && ending.code === exitOk)) {
+    state.active = x.wrote(16, deactivated(state.active, setOf<Role>([started2, primary]), node))
+    state.begun = x.wrote(17, deactivated(state.begun, setOf<Role>([started2, primary]), node))
+  } else if (x.asked(18, among<number>(ending.code, exitOk, exitPromoted))) {
+    state.active = x.wrote(19, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
-    if (!x.asked(15, among<string>(job.task, taskStart, taskPromote) && has(keysOf(most), role))) return x.refuse(15)
-    x.assert(16, 'once', withinLimit(state.active, role, valueAt(most, role, '85:46')))
+    if (!x.asked(20, among<string>(job.task, taskStart, taskPromote) && has(keysOf(most), role))) return x.refuse(20)
+    state.begun = x.wrote(21, activated(state.begun, role, node))
+    x.assert(22, 'once', withinLimit(counted(x, role), role, valueAt(most, role, '103:53')))
   }
 }
 
-/** spec/cluster/models/evidence.mu:88 */
+/**
+ * An agent's metadata may make a device a fabric device, whatever the CIB says. Such a device is never told to reboot.
+ * (spec/cluster/models/evidence.mu:107)
+ */
+function onShoot(x: RecordedActivityWork, { action }: Shoot, node: NodeId): void {
+  const { state } = x
+  if (x.asked(23, among<string>(action, 'off', 'on'))) {
+    state.isolates = x.wrote(24, true)
+  }
+}
+
+/** spec/cluster/models/evidence.mu:110 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
   node: NodeId,
 ): void {
-  if (x.asked(17, done2 && action !== 'on')) {
+  if (x.asked(25, done2 && action !== 'on')) {
     clear(x, target)
   }
 }
 
-/** spec/cluster/models/evidence.mu:91 */
+/** spec/cluster/models/evidence.mu:113 */
 function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announced, node: NodeId): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Fenced') {
       const { node: target, done: done2 } = msg
-      if (x.asked(18, done2)) {
-        clear(x, target)
+      if (x.asked(26, done2)) {
+        fenced(x, target, from2)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job } = msg
-      if (x.asked(19, has(state.unrecorded, from2))) {
+      if (x.asked(27, has(state.unrecorded, from2))) {
         forget(x, from2, job.name)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite } = msg
-      if (x.asked(20, has(state.unrecorded, satellite))) {
+      if (x.asked(28, has(state.unrecorded, satellite))) {
         clear(x, satellite)
         break matched
       }
     }
     if (msg.kind === 'Brings') {
-      if (x.asked(21, has(state.unrecorded, from2))) {
+      if (x.asked(29, has(state.unrecorded, from2))) {
         clearAll(x, state.unrecorded)
         break matched
       }
@@ -287,22 +323,22 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   }
 }
 
-/** spec/cluster/models/evidence.mu:104 */
+/** spec/cluster/models/evidence.mu:130 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   const { state } = x
-  if (!x.asked(22, order.kind === 'ConfirmFenced')) return x.refuse(22) // the input does not report a fenced node
+  if (!x.asked(30, order.kind === 'ConfirmFenced')) return x.refuse(30) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node: target } = order
     for (const role of pairs(state.active).filter(
       ([r, nodes]) => has(nodes, target) && !has(state.unrecorded, target)
     ).map(([r, nodes]) => r)) {
-      state.declaredOff = x.wrote(23, activated(state.declaredOff, role, target))
+      state.declaredOff = x.wrote(31, activated(state.declaredOff, role, target))
     }
     clear(x, target)
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:113 */
+/** spec/cluster/models/evidence.mu:139 */
 function onConfirmationDecided(
   x: RecordedActivityWork,
   { confirmation, instances }: ConfirmationDecided,
@@ -311,86 +347,86 @@ function onConfirmationDecided(
   const { state } = x
   const names = setOf<string>(instances.items.map(i => i.name))
   const ended = only(keysOf(state.active), r => has(names, r.resource) && (r.promoted || confirmation.role === stopped))
-  state.active = x.wrote(24, deactivated(state.active, ended, confirmation.node))
+  state.active = x.wrote(32, deactivated(state.active, ended, confirmation.node))
 }
 
-/** spec/cluster/models/evidence.mu:118 */
+/** spec/cluster/models/evidence.mu:144 */
 function onRegular(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   for (const role of pairs(state.declaredOff).filter(
     ([r, nodes]) => has(nodes, node) && has(keysOf(state.latest), r)
   ).map(([r, nodes]) => r)) {
     x.assert(
-      25,
+      33,
       'reallyOff',
-      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '123:76')),
+      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '149:76')),
     )
   }
 }
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:129)
+ * (spec/cluster/models/evidence.mu:155)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(26, !state.fences)) {
+  if (x.asked(34, !state.fences)) {
     clear(x, node)
   }
-  if (x.asked(27, size(state.limits) === 0)) {
-    state.crashed = x.wrote(28, union(state.crashed, setOf<NodeId>([node])))
+  if (x.asked(35, size(state.limits) === 0)) {
+    state.crashed = x.wrote(36, union(state.crashed, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster/models/evidence.mu:133 */
+/** spec/cluster/models/evidence.mu:159 */
 function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
-  state.unrecorded = x.wrote(29, union(state.unrecorded, setOf<NodeId>([node])))
-  state.limits = x.wrote(30, dropKeys(state.limits, setOf<NodeId>([node])))
+  state.unrecorded = x.wrote(37, union(state.unrecorded, setOf<NodeId>([node])))
+  state.limits = x.wrote(38, dropKeys(state.limits, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:138 */
+/** spec/cluster/models/evidence.mu:164 */
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
-  if (x.asked(31, has(state.unrecorded, node))) {
+  if (x.asked(39, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:142 */
+/** spec/cluster/models/evidence.mu:168 */
 function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(32, has(state.unrecorded, node))) {
+  if (x.asked(40, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:145 */
+/** spec/cluster/models/evidence.mu:171 */
 function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
   recordedAgain(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:146 */
+/** spec/cluster/models/evidence.mu:172 */
 function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
   const { state } = x
   recordedAgain(x, node)
-  state.latest = x.wrote(33, emptyMap<Role, number>())
-  if (!x.asked(34, replica.cluster.cib.quorate)) return x.refuse(34) // the node may have been fenced by isolation
+  state.latest = x.wrote(41, emptyMap<Role, number>())
+  if (!x.asked(42, replica.cluster.cib.quorate)) return x.refuse(42) // the node may have been fenced by isolation
   for (const h of own.histories.items) {
     const last2 = lastAction(h.outcomes)
     matched: {
       if (last2 !== null) {
         if (x.asked(
-          35,
+          43,
           among<string>(last2.task, taskStart, taskPromote, taskDemote, taskMonitor) &&
             h.outcomes.items.every(
               o => o.status === statusDone && among<number>(o.code, exitOk, exitPromoted) && !o.latest
             ),
         )) {
           state.active = x.wrote(
-            36,
+            44,
             activated(
               state.active,
               Role$({ resource: h.name, promoted: last2.task === taskPromote || last2.code === exitPromoted }),
@@ -407,13 +443,14 @@ function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedC
   }
 }
 
-/** spec/cluster/models/evidence.mu:54 */
+/** spec/cluster/models/evidence.mu:64 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
+  state.begun = x.wrote(1, deactivated(state.begun, keysOf(state.begun), node))
 }
 
-/** spec/cluster/models/evidence.mu:55 */
+/** spec/cluster/models/evidence.mu:70 */
 function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
   for (const node of nodes.items) {
     clear(x, node)
@@ -422,24 +459,40 @@ function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
 
 /**
  * The node may know of stops and fencings that no recorded member has delivered.
- * (spec/cluster/models/evidence.mu:59)
+ * (spec/cluster/models/evidence.mu:74)
  */
 function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   clearAll(x, state.unrecorded)
-  state.unrecorded = x.wrote(1, without(state.unrecorded, setOf<NodeId>([node])))
+  state.unrecorded = x.wrote(2, without(state.unrecorded, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:101 */
+/** spec/cluster/models/evidence.mu:123 */
+function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId): void {
+  const { state } = x
+  clear(x, target)
+  if (x.asked(3, has(state.unrecorded, fencer))) {
+    state.isolates = x.wrote(4, true)
+  }
+}
+
+/** spec/cluster/models/evidence.mu:127 */
 function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   const { state } = x
-  state.active = x.wrote(2, deactivated(state.active, only(keysOf(state.active), r => r.resource === resource), node))
+  state.active = x.wrote(5, deactivated(state.active, only(keysOf(state.active), r => r.resource === resource), node))
 }
 
-/** spec/cluster/models/evidence.mu:125 */
+/** spec/cluster/models/evidence.mu:151 */
 function believeOff(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  state.declaredOff = x.wrote(3, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
+  state.declaredOff = x.wrote(6, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
+}
+
+/** spec/cluster/models/evidence.mu:68 */
+function counted({ state }: RecordedActivityReading, role: Role): SortedMap<Role, SortedSet<NodeId>> {
+  return state.isolates
+    ? mapOf<Role, SortedSet<NodeId>>([[role, intersect(placesOf(state.active, role), placesOf(state.begun, role))]])
+    : state.active
 }
 
 const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
@@ -449,43 +502,51 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 54, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 61, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
-  /* 2 */ { kind: 'assign', file, line: 102, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 126, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
-  /* 4 */ { kind: 'assign', file, line: 65, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 5 */ { kind: 'assign', file, line: 66, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 6 */ { kind: 'assign', file, line: 67, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 7 */ { kind: 'if', file, line: 68, column: 8, text: 'not fences' },
-  /* 8 */ { kind: 'assign', file, line: 69, column: 5, text: 'crashed := {}', field: 'crashed' },
-  /* 9 */ { kind: 'when', file, line: 72, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
-  /* 10 */ { kind: 'assign', file, line: 77, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
-  /* 11 */ { kind: 'if', file, line: 78, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
-  /* 12 */ { kind: 'assign', file, line: 79, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 13 */ { kind: 'if', file, line: 80, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
-  /* 14 */ { kind: 'assign', file, line: 81, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 15 */ { kind: 'when', file, line: 83, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 16 */ { kind: 'assert', file, line: 85, column: 20, text: 'withinLimit(active, role, most[role])' },
-  /* 17 */ { kind: 'if', file, line: 89, column: 8, text: 'done and action != "on"' },
-  /* 18 */ { kind: 'where', file, line: 94, column: 37, text: 'done' },
-  /* 19 */ { kind: 'where', file, line: 95, column: 37, text: 'from in unrecorded' },
-  /* 20 */ { kind: 'where', file, line: 96, column: 44, text: 'satellite in unrecorded' },
-  /* 21 */ { kind: 'where', file, line: 97, column: 31, text: 'from in unrecorded' },
-  /* 22 */ { kind: 'when', file, line: 105, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 23 */ { kind: 'assign', file, line: 110, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
-  /* 24 */ { kind: 'assign', file, line: 116, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
-  /* 25 */ { kind: 'assert', file, line: 123, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
-  /* 26 */ { kind: 'if', file, line: 130, column: 8, text: 'not fences' },
-  /* 27 */ { kind: 'if', file, line: 131, column: 8, text: 'limits == {}' },
-  /* 28 */ { kind: 'assign', file, line: 131, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
-  /* 29 */ { kind: 'assign', file, line: 135, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
-  /* 30 */ { kind: 'assign', file, line: 136, column: 5, text: 'limits := limits - { node }', field: 'limits' },
-  /* 31 */ { kind: 'if', file, line: 140, column: 8, text: 'node in unrecorded' },
-  /* 32 */ { kind: 'if', file, line: 143, column: 8, text: 'node in unrecorded' },
-  /* 33 */ { kind: 'assign', file, line: 148, column: 5, text: 'latest := {}', field: 'latest' },
-  /* 34 */ { kind: 'when', file, line: 149, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
-  /* 35 */ { kind: 'where', file, line: 152, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
-  /* 36 */ { kind: 'assign', file, line: 155, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
+  /* 0 */ { kind: 'assign', file, line: 65, column: 5, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 1 */ { kind: 'assign', file, line: 66, column: 5, text: 'begun := deactivated(begun, keys(begun), node)', field: 'begun' },
+  /* 2 */ { kind: 'assign', file, line: 76, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
+  /* 3 */ { kind: 'if', file, line: 125, column: 8, text: 'fencer in unrecorded' },
+  /* 4 */ { kind: 'assign', file, line: 125, column: 31, text: 'isolates := true', field: 'isolates' },
+  /* 5 */ { kind: 'assign', file, line: 128, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
+  /* 6 */ { kind: 'assign', file, line: 152, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
+  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 8 */ { kind: 'assign', file, line: 81, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 9 */ { kind: 'assign', file, line: 82, column: 5, text: 'isolates := isolates or transition.work.options.unfencing', field: 'isolates' },
+  /* 10 */ { kind: 'assign', file, line: 83, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 11 */ { kind: 'if', file, line: 84, column: 8, text: 'not fences' },
+  /* 12 */ { kind: 'assign', file, line: 85, column: 5, text: 'crashed := {}', field: 'crashed' },
+  /* 13 */ { kind: 'when', file, line: 88, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
+  /* 14 */ { kind: 'assign', file, line: 93, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
+  /* 15 */ { kind: 'if', file, line: 94, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
+  /* 16 */ { kind: 'assign', file, line: 95, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 17 */ { kind: 'assign', file, line: 96, column: 7, text: 'begun := deactivated(begun, { started, primary }, node)', field: 'begun' },
+  /* 18 */ { kind: 'if', file, line: 97, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
+  /* 19 */ { kind: 'assign', file, line: 98, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 20 */ { kind: 'when', file, line: 100, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 21 */ { kind: 'assign', file, line: 102, column: 7, text: 'begun := activated(begun, role, node)', field: 'begun' },
+  /* 22 */ { kind: 'assert', file, line: 103, column: 20, text: 'withinLimit(counted(role), role, most[role])' },
+  /* 23 */ { kind: 'if', file, line: 108, column: 8, text: 'action in { "off", "on" }' },
+  /* 24 */ { kind: 'assign', file, line: 108, column: 36, text: 'isolates := true', field: 'isolates' },
+  /* 25 */ { kind: 'if', file, line: 111, column: 8, text: 'done and action != "on"' },
+  /* 26 */ { kind: 'where', file, line: 116, column: 37, text: 'done' },
+  /* 27 */ { kind: 'where', file, line: 117, column: 37, text: 'from in unrecorded' },
+  /* 28 */ { kind: 'where', file, line: 118, column: 44, text: 'satellite in unrecorded' },
+  /* 29 */ { kind: 'where', file, line: 119, column: 31, text: 'from in unrecorded' },
+  /* 30 */ { kind: 'when', file, line: 131, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 31 */ { kind: 'assign', file, line: 136, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
+  /* 32 */ { kind: 'assign', file, line: 142, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
+  /* 33 */ { kind: 'assert', file, line: 149, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
+  /* 34 */ { kind: 'if', file, line: 156, column: 8, text: 'not fences' },
+  /* 35 */ { kind: 'if', file, line: 157, column: 8, text: 'limits == {}' },
+  /* 36 */ { kind: 'assign', file, line: 157, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
+  /* 37 */ { kind: 'assign', file, line: 161, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
+  /* 38 */ { kind: 'assign', file, line: 162, column: 5, text: 'limits := limits - { node }', field: 'limits' },
+  /* 39 */ { kind: 'if', file, line: 166, column: 8, text: 'node in unrecorded' },
+  /* 40 */ { kind: 'if', file, line: 169, column: 8, text: 'node in unrecorded' },
+  /* 41 */ { kind: 'assign', file, line: 174, column: 5, text: 'latest := {}', field: 'latest' },
+  /* 42 */ { kind: 'when', file, line: 175, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
+  /* 43 */ { kind: 'where', file, line: 178, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
+  /* 44 */ { kind: 'assign', file, line: 181, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -509,6 +570,12 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
       shape: { kind: 'map', key: RoleShape, of: { kind: 'set', of: { kind: 'node' } } },
       durable: false,
     },
+    {
+      name: 'begun',
+      shape: { kind: 'map', key: RoleShape, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    { name: 'isolates', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfRecordedActivity,
   react: reactOfRecordedActivity,
@@ -517,13 +584,13 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 
 /**
  * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
- * (spec/cluster/models/evidence.mu:40)
+ * (spec/cluster/models/evidence.mu:46)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: 'ef2808e7c0fa3fe326f1830ef4e8ee1578655511f4441f6f87962c3ac34aa8b3',
+  hash: '7cd40ff07be6e5dc21d8e0769733754df9d3c69d25f7201cead89abf01d1c219',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -532,6 +599,7 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
   hears: [
     PlannedShape,
     FinishedShape,
+    ShootShape,
     FencingOverShape,
     AnnouncedShape,
     ObeyShape,
@@ -558,6 +626,8 @@ export interface RecordedFencingConfig {}
 
 export interface RecordedFencingState {
   readonly targets: SortedSet<NodeId>
+  /** The targets of `off`. Only a later `on` shows that their power was cut, and not their storage. */
+  readonly switchedOff: SortedSet<NodeId>
   /** The nodes that count as fenced although their daemon has not restarted, each with its fencer. */
   readonly survivors: SortedMap<NodeId, NodeId>
   readonly isolates: boolean
@@ -572,6 +642,7 @@ type RecordedFencingWork = Work<RecordedFencingConfig, RecordedFencingState>
 function freshOfRecordedFencing(): RecordedFencingState {
   return {
     targets: emptySet<NodeId>(),
+    switchedOff: emptySet<NodeId>(),
     survivors: emptyMap<NodeId, NodeId>(),
     isolates: false,
     armed: emptySet(),
@@ -582,6 +653,7 @@ function freshOfRecordedFencing(): RecordedFencingState {
 function copyOfRecordedFencing(state: RecordedFencingState): Open<RecordedFencingState> {
   return {
     targets: state.targets,
+    switchedOff: state.switchedOff,
     survivors: state.survivors,
     isolates: state.isolates,
     armed: state.armed,
@@ -593,7 +665,7 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
   return match<string, Reaction<RecordedFencingWork>>(name)
     .with('start', () => () => {})
     .with('Planned', () => (x, { body, at }) => onPlannedOfRecordedFencing(x, body as Planned, at))
-    .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
+    .with('Shoot', () => (x, { body, at }) => onShootOfRecordedFencing(x, body as Shoot, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOverOfRecordedFencing(x, body as FencingOver, at))
     .with('FirstCib', () => (x, { at }) => onFirstCibOfRecordedFencing(x, at))
     .with('RemoteStarted', () => (x, { at }) => onRemoteStartedOfRecordedFencing(x, at))
@@ -604,84 +676,89 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:173 */
+/** spec/cluster/models/evidence.mu:201 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
-  state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
+  state.isolates = x.wrote(3, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:176 */
-function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
+/** spec/cluster/models/evidence.mu:204 */
+function onShootOfRecordedFencing(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
-  if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
-    state.targets = x.wrote(4, union(state.targets, setOf<NodeId>([target])))
+  if (x.asked(4, action === 'off')) {
+    state.switchedOff = x.wrote(5, union(state.switchedOff, setOf<NodeId>([target])))
+  }
+  if (x.asked(6, action === 'reboot' || action === 'on' && has(state.switchedOff, target))) {
+    state.targets = x.wrote(7, union(state.targets, setOf<NodeId>([target])))
   }
 }
 
-/** spec/cluster/models/evidence.mu:179 */
+/** spec/cluster/models/evidence.mu:210 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
   node: NodeId,
 ): void {
   const { state } = x
-  if (x.asked(5, done2 && has(state.targets, target) && !state.isolates)) {
-    state.survivors = x.wrote(6, put(state.survivors, target, node))
+  if (x.asked(8, done2 && has(state.targets, target) && !state.isolates)) {
+    state.survivors = x.wrote(9, put(state.survivors, target, node))
   }
-  state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
+  state.targets = x.wrote(10, without(state.targets, setOf<NodeId>([target])))
+  state.switchedOff = x.wrote(11, without(state.switchedOff, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:183 */
+/** spec/cluster/models/evidence.mu:215 */
 function onFirstCibOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:184 */
+/** spec/cluster/models/evidence.mu:216 */
 function onRemoteStartedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
 /**
  * It may have restarted. Only the next plan shows how the cluster fences.
- * (spec/cluster/models/evidence.mu:186)
+ * (spec/cluster/models/evidence.mu:218)
  */
 function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   started(x, node)
-  state.isolates = x.wrote(8, true)
+  state.isolates = x.wrote(12, true)
 }
 
-/** spec/cluster/models/evidence.mu:194 */
+/** spec/cluster/models/evidence.mu:227 */
 function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
-    9,
+    13,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '195:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '228:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:197 */
+/** spec/cluster/models/evidence.mu:230 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
-    10,
+    14,
     'runsNothing',
     !has(keysOf(state.survivors), node) || job.interval === 0 || !among<number>(ending.code, exitOk, exitPromoted),
   )
 }
 
-/** spec/cluster/models/evidence.mu:200 */
+/** spec/cluster/models/evidence.mu:233 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
-  x.assert(11, 'neverExits', !has(keysOf(state.survivors), node))
+  x.assert(15, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:190 */
+/** spec/cluster/models/evidence.mu:222 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
-  state.survivors = x.wrote(1, dropKeys(state.survivors, setOf<NodeId>([node])))
+  state.switchedOff = x.wrote(1, without(state.switchedOff, setOf<NodeId>([node])))
+  state.survivors = x.wrote(2, dropKeys(state.survivors, setOf<NodeId>([node])))
 }
 
 const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
@@ -691,23 +768,28 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 191, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 192, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 174, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 177, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 177, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 180, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 180, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 181, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 188, column: 5, text: 'isolates := true', field: 'isolates' },
-  /* 9 */ { kind: 'assert', file, line: 195, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 10 */ { kind: 'assert', file, line: 198, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
-  /* 11 */ { kind: 'assert', file, line: 200, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 223, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 224, column: 5, text: 'switchedOff := switchedOff - { node }', field: 'switchedOff' },
+  /* 2 */ { kind: 'assign', file, line: 225, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 202, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 4 */ { kind: 'if', file, line: 205, column: 8, text: 'action == "off"' },
+  /* 5 */ { kind: 'assign', file, line: 205, column: 26, text: 'switchedOff := switchedOff + { target }', field: 'switchedOff' },
+  /* 6 */ { kind: 'if', file, line: 206, column: 8, text: 'action == "reboot" or action == "on" and target in switchedOff' },
+  /* 7 */ { kind: 'assign', file, line: 207, column: 7, text: 'targets := targets + { target }', field: 'targets' },
+  /* 8 */ { kind: 'if', file, line: 211, column: 8, text: 'done and target in targets and not isolates' },
+  /* 9 */ { kind: 'assign', file, line: 211, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 10 */ { kind: 'assign', file, line: 212, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 11 */ { kind: 'assign', file, line: 213, column: 5, text: 'switchedOff := switchedOff - { target }', field: 'switchedOff' },
+  /* 12 */ { kind: 'assign', file, line: 220, column: 5, text: 'isolates := true', field: 'isolates' },
+  /* 13 */ { kind: 'assert', file, line: 228, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 14 */ { kind: 'assert', file, line: 231, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
+  /* 15 */ { kind: 'assert', file, line: 233, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
   state: [
     { name: 'targets', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'switchedOff', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'survivors', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
     { name: 'isolates', shape: { kind: 'bool' }, durable: false },
   ],
@@ -718,13 +800,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:166)
+ * (spec/cluster/models/evidence.mu:192)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: 'e7a627156e47403e56cc4bb825e6e66cce10dc4f3585630e89ca761d96971e6a',
+  hash: '0be4cb490b1976a640d1c45863401d95ed5d1a9fb274d2b711a7979e0b8cafae',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

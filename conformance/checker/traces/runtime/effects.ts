@@ -28,7 +28,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'QuorumReported', 'QuorumForwarded', 'NodeListChanged', 'ExpectedVotesChanged', 'Answered', 'Info', 'NoInfo',
     'VotesReported', 'CfgAnswered', 'ShutdownProposed', 'ShutdownVetoed', 'Answer', 'FenceAnswer', 'AttributeUpdated',
     'TicketStopped', 'Declined', 'HandedOver', 'RevokeCompleted', 'MembersUnsettled', 'MembersForced',
-    'SatellitesSteered', 'Attached', 'Detached', 'Synchronized',
+    'SatellitesSteered', 'Attached', 'Detached', 'Synchronized', 'MemberCalled', 'MemberAnswered',
   ],
   'exits, reloads and changes of peers or keys': [
     'Released', 'MayExit', 'KillOrdered', 'ShutdownOrdered', 'ShutdownAnnounced', 'ShutdownEscalated', 'FencedAlive',
@@ -60,7 +60,7 @@ export const unobservedSignals: Readonly<Record<string, readonly string[]>> = {
     'ParentLeft', 'Reached', 'Missed', 'SiteUnavailable', 'CheckLease', 'ElectorateChanged', 'SeveralOwners',
     'Announced', 'Obey', 'FencingWanted', 'FencingFailed', 'FencingOver', 'WriteTicket', 'DrainTicket', 'Published',
     'Deliver', 'RemoteRan', 'AttributesAre', 'FallbackBegun', 'Amend', 'RosterIs', 'LeaseExpired', 'Announce',
-    'Proceed',
+    'Proceed', 'PromisesChanged', 'RemoteFound',
   ],
 }
 
