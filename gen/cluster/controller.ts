@@ -340,6 +340,7 @@ import { pauseOn } from '../cluster/planner/promotions.ts'
 import {
   type Replan,
   monitorCancelled,
+  replansAtDroppedHistory,
   replansAtRefusal,
   replansAtResult,
   replansAtStep,
@@ -1238,14 +1239,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:218 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(309, probes)
-  state.survived = x.wrote(310, sameBoot)
+  state.inherited = x.wrote(310, probes)
+  state.survived = x.wrote(311, sameBoot)
 }
 
 /** spec/cluster/controller.mu:222 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(311, alter(state.replica, { cluster }))
+  state.replica = x.wrote(312, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1255,16 +1256,16 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
   suspend(x)
-  state.companions = x.wrote(312, intersect(state.companions, along))
-  state.members = x.wrote(313, emptySet<NodeId>())
+  state.companions = x.wrote(313, intersect(state.companions, along))
+  state.members = x.wrote(314, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:32 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(314, installed)
-  state.members = x.wrote(315, all)
+  state.ring = x.wrote(315, installed)
+  state.members = x.wrote(316, all)
 }
 
 /**
@@ -1275,7 +1276,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    316,
+    317,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1283,7 +1284,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(317, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(318, size(satellitesOf(cluster)) === 0)) {
     reportWhenSaved(x)
   }
 }
@@ -1291,16 +1292,16 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu:59 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(318, !established)) {
-    state.seen = x.wrote(319, emptyMap<NodeId, number>())
+  if (x.asked(319, !established)) {
+    state.seen = x.wrote(320, emptyMap<NodeId, number>())
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu:63 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(320, true)
-  state.mayHaveForgotten = x.wrote(321, true)
+  state.resetUnproven = x.wrote(321, true)
+  state.mayHaveForgotten = x.wrote(322, true)
 }
 
 /** spec/cluster/controller/status-exchange.mu:68 */
@@ -1311,9 +1312,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:150 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(322, now !== state.quorate)) return x.refuse(322) // the value is unchanged
-  state.quorate = x.wrote(323, now)
-  if (x.asked(324, has(keysOf(state.reports), self))) {
+  if (!x.asked(323, now !== state.quorate)) return x.refuse(323) // the value is unchanged
+  state.quorate = x.wrote(324, now)
+  if (x.asked(325, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -1323,9 +1324,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    325,
+    326,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:221:18'),
-  )) return x.refuse(325)
+  )) return x.refuse(326)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -1333,10 +1334,10 @@ function onEnough(x: ControllerWork): void {
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
-  if (!x.asked(326, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(326)
-  state.unsavedSighting = x.wrote(327, null)
-  if (!x.asked(328, state.reportAwaitsSave)) return x.refuse(328) // no report has waited for it
-  state.reportAwaitsSave = x.wrote(329, false)
+  if (!x.asked(327, owner === 'Controller' && state.unsavedSighting === number2)) return x.refuse(327)
+  state.unsavedSighting = x.wrote(328, null)
+  if (!x.asked(329, state.reportAwaitsSave)) return x.refuse(329) // no report has waited for it
+  state.reportAwaitsSave = x.wrote(330, false)
   sendStatusReport(x)
 }
 
@@ -1349,12 +1350,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(330, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(331, put(state.reports, from2, report))
-        if (x.asked(332, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(331, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(332, put(state.reports, from2, report))
+        if (x.asked(333, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(333, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(334, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1362,51 +1363,51 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(334, same(theirs2, state.ring))) {
-        state.carried = x.wrote(335, put(state.carried, from2, carryover))
+      if (x.asked(335, same(theirs2, state.ring))) {
+        state.carried = x.wrote(336, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(336, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(337, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(337, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(338, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'RolesKnown') {
       const { ring: theirs4, report: report2 } = msg
-      if (x.asked(338, same(theirs4, state.ring))) {
-        state.roleReports = x.wrote(339, put(state.roleReports, from2, report2))
+      if (x.asked(339, same(theirs4, state.ring))) {
+        state.roleReports = x.wrote(340, put(state.roleReports, from2, report2))
         break matched
       }
     }
     if (msg.kind === 'DeletionsKnown') {
       const { ring: theirs5, deletions: known } = msg
-      if (x.asked(340, same(theirs5, state.ring))) {
-        state.deletions = x.wrote(341, union(state.deletions, known))
+      if (x.asked(341, same(theirs5, state.ring))) {
+        state.deletions = x.wrote(342, union(state.deletions, known))
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs6, able } = msg
-      if (x.asked(342, same(theirs6, state.ring))) {
+      if (x.asked(343, same(theirs6, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs7, resources } = msg
-      if (x.asked(343, same(theirs7, state.ring))) {
-        state.doubts = x.wrote(344, union(state.doubts, resources))
+      if (x.asked(344, same(theirs7, state.ring))) {
+        state.doubts = x.wrote(345, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(345, has(keysOf(state.reports), from2))) {
+      if (x.asked(346, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          346,
+          347,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '242:53'), { quorate: now })),
         )
         break matched
@@ -1414,9 +1415,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(347, has(keysOf(state.reports), from2))) {
+      if (x.asked(348, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          348,
+          349,
           put(
             state.reports,
             from2,
@@ -1430,9 +1431,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(349, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(350, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          350,
+          351,
           put(
             state.reports,
             from2,
@@ -1449,9 +1450,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(351, has(state.roleReports, from2) && node !== from2)) {
+        if (x.asked(352, has(state.roleReports, from2) && node !== from2)) {
           state.roleReports = x.wrote(
-            352,
+            353,
             put(
               state.roleReports,
               from2,
@@ -1461,23 +1462,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             ),
           )
         }
-        if (x.asked(353, from2 === self)) {
-          state.fenced = x.wrote(354, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(354, from2 === self)) {
+          state.fenced = x.wrote(355, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs8, node: node2 } = msg
-      if (x.asked(355, same(theirs8, state.ring))) {
+      if (x.asked(356, same(theirs8, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs9, fencer } = msg
-      if (x.asked(356, same(theirs9, state.ring))) {
-        if (x.asked(357, fencer === self)) {
+      if (x.asked(357, same(theirs9, state.ring))) {
+        if (x.asked(358, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1485,7 +1486,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(358, has(keysOf(state.reports), from2))) {
+      if (x.asked(359, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1516,29 +1517,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(359, done2)) {
+      if (x.asked(360, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node2 } = msg
-      if (x.asked(360, holdsUpDeadMan(x, node2))) {
-        state.deadManFailed = x.wrote(361, true)
+      if (x.asked(361, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(362, true)
         abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node3, done: done3 } = msg
-      if (x.asked(362, done3)) {
+      if (x.asked(363, done3)) {
         recordUnfenced(x, node3)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(363, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(364, true)
+      if (x.asked(364, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(365, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1550,9 +1551,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(365, has(keysOf(state.reports), from2))) {
+      if (x.asked(366, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          366,
+          367,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '281:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1561,15 +1562,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node4 } = msg
-      if (x.asked(367, same(theirs, state.ring))) {
+      if (x.asked(368, same(theirs, state.ring))) {
         answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(368, same(theirs2, state.ring))) {
-        if (x.asked(369, fencer === self)) {
+      if (x.asked(369, same(theirs2, state.ring))) {
+        if (x.asked(370, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1577,7 +1578,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node5 } = msg
-      if (x.asked(370, has(keysOf(state.reports), from2))) {
+      if (x.asked(371, has(keysOf(state.reports), from2))) {
         endReboot(x, node5, from2)
         break matched
       }
@@ -1585,16 +1586,16 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        371,
+        372,
         size(state.index.flying) === 0 && (lacksPlan(x) || isRecheckDue(state.replica.cluster.cib, now2)) ||
           isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(372, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(373, emptyMap<string, SortedSet<NodeId>>())
       }
       takeBackDates(x, now2)
       state.replica = x.wrote(
-        373,
+        374,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1603,14 +1604,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(374, same(theirs3, state.ring))) {
+      if (x.asked(375, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'CanPlan') {
       const { ring: theirs4, able } = msg
-      if (x.asked(375, same(theirs4, state.ring))) {
+      if (x.asked(376, same(theirs4, state.ring))) {
         notePlanner(x, from2, able)
         break matched
       }
@@ -1621,7 +1622,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs5, digest } = msg
-      if (x.asked(376, same(theirs5, state.ring))) {
+      if (x.asked(377, same(theirs5, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
@@ -1634,8 +1635,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(377, false)
-      state.fresh = x.wrote(378, false)
+      state.waits = x.wrote(378, false)
+      state.fresh = x.wrote(379, false)
       break matched
     }
     {
@@ -1648,53 +1649,53 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:120)
+ * (spec/cluster/controller/results.mu:121)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    379,
+    380,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(379)
-  state.own = x.wrote(380, afterResult(x, state.own, job, ending))
+  )) return x.refuse(380)
+  state.own = x.wrote(381, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:136)
+ * (spec/cluster/controller/results.mu:137)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(381, done2 && action !== 'on')) {
-    state.fenced = x.wrote(382, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(382, done2 && action !== 'on')) {
+    state.fenced = x.wrote(383, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(383, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(384, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(384, has(state.rebooting, node) && has(state.members, node))) return x.refuse(384)
+  if (!x.asked(385, has(state.rebooting, node) && has(state.members, node))) return x.refuse(385)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(385, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(386, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(386, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(387, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1702,7 +1703,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
  * (spec/cluster/controller.mu:329)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
-  if (!x.asked(387, sendsTicks(x))) return x.refuse(387) // another member keeps the time
+  if (!x.asked(388, sendsTicks(x))) return x.refuse(388) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1726,7 +1727,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(388, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(389, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1737,7 +1738,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(389, !has(online(x), node2))) {
+      if (x.asked(390, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
@@ -1749,14 +1750,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(390, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(391, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(391, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(392, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1776,7 +1777,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(392, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(393, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1784,16 +1785,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:88 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(393, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(394, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    394,
+    395,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(395, state.phase === 'Acting')) {
+  if (x.asked(396, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1801,18 +1802,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:94 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(396, !same(written, state.attributes))) return x.refuse(396) // nothing has changed
+  if (!x.asked(397, !same(written, state.attributes))) return x.refuse(397) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(397, written)
+  state.attributes = x.wrote(398, written)
   // the first transition on this ring will use them
-  if (!x.asked(398, state.phase === 'Acting')) return x.refuse(398)
+  if (!x.asked(399, state.phase === 'Acting')) return x.refuse(399)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(399, completing)
+  state.restarting = x.wrote(400, completing)
   afterEvent(x)
 }
 
@@ -1831,7 +1832,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:63:13')
   state.replica = x.wrote(
-    400,
+    401,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1853,9 +1854,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(401, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(402, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(402, true)
+  state.held = x.wrote(403, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1866,13 +1867,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(403, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(403)
+  if (!x.asked(404, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(404)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:77:13')
-  if (x.asked(404, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(405, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    405,
+    406,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1888,7 +1889,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      406,
+      407,
       hostOf(
         valueAt(
           state.steps,
@@ -1901,7 +1902,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(407, true)
+  state.held = x.wrote(408, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1912,11 +1913,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    408,
+    409,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    409,
+    410,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1940,19 +1941,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(410, state.held || !same(without2, state.unheard))) return x.refuse(410)
-  if (x.asked(411, !same(without2, state.unheard))) {
+  if (!x.asked(411, state.held || !same(without2, state.unheard))) return x.refuse(411)
+  if (x.asked(412, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(412, false)
-  state.unheard = x.wrote(413, without2)
+  state.held = x.wrote(413, false)
+  state.unheard = x.wrote(414, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:19 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(414, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(414) // the request is not a shutdown
+  if (!x.asked(415, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(415) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:21:5'),
@@ -1965,7 +1966,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(415, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(416, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1978,7 +1979,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:49)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(416, id === shutdownBarrierId)) return x.refuse(416) // the answer is for the runtime
+  if (!x.asked(417, id === shutdownBarrierId)) return x.refuse(417) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1986,7 +1987,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:77 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(417, state.phase === 'Acting')) {
+  if (x.asked(418, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1995,12 +1996,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(418, state.phase === 'Acting' && self === senior(x))) return x.refuse(418)
+  if (!x.asked(419, state.phase === 'Acting' && self === senior(x))) return x.refuse(419)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    419,
+    420,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -2009,15 +2010,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   const isSetBack = state.ringProtocol >= seniorClockProtocol && reading.utc < cib.now
-  if (x.asked(420, isExpiryDue(x, reading.utc) || isSetBack)) {
+  if (x.asked(421, isExpiryDue(x, reading.utc) || isSetBack)) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    421,
+    422,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(421)
+  )) return x.refuse(422)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -2048,16 +2049,16 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(422, state.phase === 'Acting')) return x.refuse(422) // a new ring gets a transition anyway
+  if (!x.asked(423, state.phase === 'Acting')) return x.refuse(423) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/roles.mu:30 */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
-  if (!x.asked(423, size(instances) !== 0)) return x.refuse(423) // nothing was left active
+  if (!x.asked(424, size(instances) !== 0)) return x.refuse(424) // nothing was left active
   state.roles = x.wrote(
-    424,
+    425,
     put(state.roles, self, mapOf<Instance, RoleRecord>(instances.items.map(i => [i, leftActive] as const))),
   )
 }
@@ -2065,7 +2066,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
 /** spec/cluster/controller/plan-digests.mu:50 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(425, state.dissenter !== null)) {
+  if (x.asked(426, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -2074,10 +2075,10 @@ function onRingRenewal(x: ControllerWork): void {
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
-  if (!x.asked(426, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(426)
-  state.delayedPlan = x.wrote(427, 'PatientPlan')
+  if (!x.asked(427, config.survivesFailedPlans && state.ringProtocol >= fallbackProtocol)) return x.refuse(427)
+  state.delayedPlan = x.wrote(428, 'PatientPlan')
   const usesTickets = size(dependencies(state.replica.cluster.cib)) !== 0
-  if (x.asked(428, usesTickets || afterHalt)) {
+  if (x.asked(429, usesTickets || afterHalt)) {
     x.arm(
       planWait,
       delay(
@@ -2086,9 +2087,9 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
       ),
     )
   }
-  if (x.asked(429, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
+  if (x.asked(430, vacating || state.phase === 'Acting' && isVacating(planInput(x)))) {
     hurryPlan(x)
-  } else if (x.asked(430, usesTickets)) {
+  } else if (x.asked(431, usesTickets)) {
     x.emit(WatchGrants$({ kind: 'WatchGrants' }))
   }
 }
@@ -2096,14 +2097,14 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
 /** spec/cluster/controller/overdue-plans.mu:55 */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
-  state.delayedPlan = x.wrote(431, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(432, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
 /** spec/cluster/controller/overdue-plans.mu:60 */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(432, size(dependencies(state.replica.cluster.cib)) !== 0)) {
+  if (x.asked(433, size(dependencies(state.replica.cluster.cib)) !== 0)) {
     hurryPlan(x)
   }
 }
@@ -2126,7 +2127,7 @@ function onPlanWait(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu:89 */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(433, state.phase === 'Waiting' || isVacating(planInput(x)))) {
+  if (x.asked(434, state.phase === 'Waiting' || isVacating(planInput(x)))) {
     x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:90:54'))
   }
 }
@@ -2137,7 +2138,7 @@ function onUrgency(x: ControllerWork): void {
  */
 function onPlanPause(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(434, state.planFailed)) {
+  if (x.asked(435, state.planFailed)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: !has(state.unableToPlan, self) }),
@@ -2148,10 +2149,10 @@ function onPlanPause(x: ControllerWork): void {
 /** spec/cluster/controller/transition.mu:33 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  if (x.asked(435, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
+  if (x.asked(436, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
     reportDroppedRoles(x)
   }
-  state.ringProtocol = x.wrote(436, protocol)
+  state.ringProtocol = x.wrote(437, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:38 */
@@ -2564,12 +2565,15 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     }
     if (!x.asked(67, !isKnownFailure)) return // the plan has allowed for this result
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
+    if (x.asked(68, size(mine) !== 0)) {
+      arrange(x, replansAtDroppedHistory(job, hostHistory(x, h), state.ringProtocol))
+    }
   }
 }
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:61)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:62)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -2581,13 +2585,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       first(
         new List<number>(
           indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:64:83').name === route.source
+            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:65:83').name === route.source
           ),
         ),
       ),
     )
     state.lasting = x.wrote(
-      68,
+      69,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -2598,78 +2602,78 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(69, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
+  if (!x.asked(70, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    70,
+    71,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(71, !state.stale)) {
-    state.doubted = x.wrote(72, without(state.doubted, names))
+  if (x.asked(72, !state.stale)) {
+    state.doubted = x.wrote(73, without(state.doubted, names))
   }
 }
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:78)
+ * (spec/cluster/controller/results.mu:79)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(73, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(74, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:81:13')
+  state.fenced = x.wrote(74, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(75, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:82:13')
   const alive = has(online(x), node)
   reconsiderSatellites(x, node)
   state.replica = x.wrote(
-    75,
+    76,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:84:46')),
-            'spec/cluster/controller/results.mu:84:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:85:46')),
+            'spec/cluster/controller/results.mu:85:5',
           ),
         }),
       }),
     }),
   )
-  if (x.asked(76, !alive)) {
+  if (x.asked(77, !alive)) {
     x.emit(NodesDown$({ kind: 'NodesDown', nodes: setOf<NodeId>([node]) }))
   }
-  state.roles = x.wrote(77, dropKeys(state.roles, setOf<NodeId>([node])))
+  state.roles = x.wrote(78, dropKeys(state.roles, setOf<NodeId>([node])))
   unlock(
     x,
     setOf<string>(pairs(state.locks).filter(([name2, lock]) => lock.node === node).map(([name2, lock]) => name2)),
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(78, alive || size(over) === 0)) {
+  if (x.asked(79, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(79, node === self)) {
+  if (x.asked(80, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:105) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:106) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    80,
+    81,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:106:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:107:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:108:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:109:13')
   finish(
     x,
     setOf<number>(
@@ -2679,20 +2683,20 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(81, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(82, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(82, node === self)) {
-    state.own = x.wrote(83, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(83, node === self)) {
+    state.own = x.wrote(84, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(84, node === self)) {
+  if (x.asked(85, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -2700,11 +2704,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(85, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(86, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    86,
+    87,
     put(
       state.reports,
       fencer,
@@ -2755,12 +2759,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(87, has(nodes, self))) {
-    state.own = x.wrote(88, afterCleanup(state.own, cleanup, names))
+  if (x.asked(88, has(nodes, self))) {
+    state.own = x.wrote(89, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(89, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(90, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2785,9 +2789,9 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(90, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(91, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    91,
+    92,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2804,8 +2808,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(92, state.phase === 'Acting')) return // the configuration changes only while the controller acts
-  state.roles = x.wrote(93, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
+  if (!x.asked(93, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  state.roles = x.wrote(94, keepKeys(state.roles, union(keysOf(cluster.hosts), state.members)))
   reconcileRoles(x, keysOf(cluster.hosts))
   probeAgain(
     x,
@@ -2818,7 +2822,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        94,
+        95,
         put(
           state.reports,
           n,
@@ -2848,8 +2852,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(95, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(96, withStoppedInDoubt(state.own, names))
+  if (!x.asked(96, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(97, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2861,8 +2865,8 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(97, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(98, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(98, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(99, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2872,7 +2876,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      99,
+      100,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:166:58').name),
     )) {
@@ -2892,7 +2896,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:168:9',
         ),
       })
-    } else if (x.asked(100, has(keysOf(state.reports), n))) {
+    } else if (x.asked(101, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -2907,9 +2911,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(101, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(102, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      102,
+      103,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
@@ -2919,11 +2923,11 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         ),
       ),
     )
-    state.index = x.wrote(103, indexOf(state.steps))
+    state.index = x.wrote(104, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.pausedPromotions = x.wrote(104, emptyMap<string, SortedSet<NodeId>>())
-  state.replica = x.wrote(105, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  state.pausedPromotions = x.wrote(105, emptyMap<string, SortedSet<NodeId>>())
+  state.replica = x.wrote(106, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
   recordDeletions(x, before2.cib, changed)
 }
 
@@ -2935,13 +2939,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(106, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(107, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    107,
+    108,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(108, true)
+  state.held = x.wrote(109, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -2967,11 +2971,11 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the cluster has no satellites
-  if (!x.asked(109, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
+  if (!x.asked(110, size(state.remotes) !== 0 && state.ringProtocol >= rivalsProtocol)) return
   const cluster = state.replica.cluster
   // it was no rival
   if (!x.asked(
-    110,
+    111,
     has(rivalsIn(cluster), node) &&
       !isClean(
         itemAt(
@@ -2992,10 +2996,10 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
     ),
     keysOf(state.fencing),
   )
-  if (!x.asked(111, size(missing) !== 0)) return // no satellite waits for its fencing
-  state.held = x.wrote(112, true)
+  if (!x.asked(112, size(missing) !== 0)) return // no satellite waits for its fencing
+  state.held = x.wrote(113, true)
   x.emit(GraceRenewed$({ kind: 'GraceRenewed', satellites: missing }))
-  if (x.asked(113, self === min(state.members, 'spec/cluster/controller/satellites.mu:52:16'))) {
+  if (x.asked(114, self === min(state.members, 'spec/cluster/controller/satellites.mu:52:16'))) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -3003,7 +3007,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:56) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(114, has(state.remotes, host))) {
+  if (x.asked(115, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:57:54'),
@@ -3020,14 +3024,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(115, node === self)) {
+    if (x.asked(116, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(116, node === self)) return // another node shuts down
-    state.own = x.wrote(117, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(117, node === self)) return // another node shuts down
+    state.own = x.wrote(118, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:33:9'))
   }
 }
@@ -3035,7 +3039,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/time.mu:51 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(118, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
+  if (!x.asked(119, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -3050,11 +3054,11 @@ function sendCarryover(x: ControllerWork): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(119, adopted.time)
-  state.locks = x.wrote(120, adopted.locks)
-  state.carried = x.wrote(121, emptyMap<NodeId, Carryover>())
+  state.time = x.wrote(120, adopted.time)
+  state.locks = x.wrote(121, adopted.locks)
+  state.carried = x.wrote(122, emptyMap<NodeId, Carryover>())
   state.replica = x.wrote(
-    122,
+    123,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
     }),
@@ -3066,15 +3070,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(123, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(124, calendarOf(cib) !== null)
+  if (!x.asked(124, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(125, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu:74 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(125, self === senior(x))) {
+  if (x.asked(126, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -3086,11 +3090,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(126, now)
-  state.awaitingTime = x.wrote(127, false)
-  state.locks = x.wrote(128, datedAt(state.locks, now.utc))
+  state.time = x.wrote(127, now)
+  state.awaitingTime = x.wrote(128, false)
+  state.locks = x.wrote(129, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(129, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(130, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -3099,9 +3103,9 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
-  if (x.asked(130, keepsTime(x, node))) {
+  if (x.asked(131, keepsTime(x, node))) {
     state.replica = x.wrote(
-      131,
+      132,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(now, ending.at) }),
@@ -3110,10 +3114,10 @@ function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): vo
     )
   }
   // the result has kept its date
-  if (!x.asked(132, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
+  if (!x.asked(133, state.ringProtocol >= seniorClockProtocol && failed(job, ending) && ending.at < now)) return
   const history = hostHistory(x, valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:122:31'))
   state.postdated = x.wrote(
-    133,
+    134,
     put(
       state.postdated,
       node,
@@ -3138,10 +3142,10 @@ function takeBackDates(x: ControllerWork, now: number): void {
     const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/time.mu:131:15')
     for (const [date, reported] of pairs(dates)) {
       const corrected = Math.max(reported, now)
-      if (x.asked(134, corrected < date)) {
+      if (x.asked(135, corrected < date)) {
         setHostHistory(x, h, withFailuresRedated(hostHistory(x, h), date, corrected))
         state.postdated = x.wrote(
-          135,
+          136,
           put(
             state.postdated,
             node,
@@ -3160,8 +3164,8 @@ function takeBackDates(x: ControllerWork, now: number): void {
 /** spec/cluster/controller/time.mu:145 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(136, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(137, dropKeys(state.locks, names))
+  if (!x.asked(137, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(138, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
@@ -3171,7 +3175,7 @@ function unlock(x: ControllerWork, names: SortedSet<string>): void {
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(138, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(139, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -3190,11 +3194,11 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
       const { reason } = replan
       abortTransition(x, reason)
     } else if (replan.kind === 'ReplanAfterActions') {
-      state.partial = x.wrote(139, true)
+      state.partial = x.wrote(140, true)
     } else {
       const { seconds } = replan
       if (x.asked(
-        140,
+        141,
         self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, promotionPause),
       )) {
         x.arm(
@@ -3215,10 +3219,10 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
-  state.partial = x.wrote(141, false)
+  state.partial = x.wrote(142, false)
   const continues = size(state.pausedPromotions) !== 0 &&
     replans.items.some(replan => replan.kind === 'ReplanAfterPause')
-  if (x.asked(142, has(state.armed, promotionPause) && !continues)) {
+  if (x.asked(143, has(state.armed, promotionPause) && !continues)) {
     x.cancel(promotionPause)
   }
   arrange(x, replans)
@@ -3229,7 +3233,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   const { state } = x
   // the promotion is repeated at once
   if (!x.asked(
-    143,
+    144,
     state.ringProtocol >= gateProtocol &&
       pauseOn(
         itemAt(
@@ -3242,7 +3246,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
         0,
   )) return
   state.pausedPromotions = x.wrote(
-    144,
+    145,
     put(
       state.pausedPromotions,
       name2,
@@ -3254,7 +3258,7 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
 /** spec/cluster/controller/replanning.mu:45 */
 function endPause(x: ControllerWork): void {
   const { state } = x
-  state.pausedPromotions = x.wrote(145, emptyMap<string, SortedSet<NodeId>>())
+  state.pausedPromotions = x.wrote(146, emptyMap<string, SortedSet<NodeId>>())
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
@@ -3286,8 +3290,8 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     } else {}
     return false
   } else {}
-  if (x.asked(146, isGated)) {
-    state.memory = x.wrote(147, rememberOperation(state.memory, state.replica.cluster, job, target))
+  if (x.asked(147, isGated)) {
+    state.memory = x.wrote(148, rememberOperation(state.memory, state.replica.cluster, job, target))
   }
   raiseRole(x, node, job, target)
   return true
@@ -3296,7 +3300,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 /** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu:64) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
-  if (!x.asked(148, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
+  if (!x.asked(149, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
   const job = stopDueBeforeUnfencing(gateView(x), node)
   if (job !== null) {
     x.emit(ActivationRefused$({
@@ -3315,9 +3319,9 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
-  state.refusals = x.wrote(149, append(state.refusals, action))
+  state.refusals = x.wrote(150, append(state.refusals, action))
   state.steps = x.wrote(
-    150,
+    151,
     dropKeys(
       state.steps,
       only(
@@ -3326,7 +3330,7 @@ function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void
       ),
     ),
   )
-  state.index = x.wrote(151, indexOf(state.steps))
+  state.index = x.wrote(152, indexOf(state.steps))
   arrange(x, replansAtRefusal(state.steps))
 }
 
@@ -3335,7 +3339,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
   const { state } = x
   // the gate does not need to know
   if (!x.asked(
-    152,
+    153,
     state.ringProtocol >= gateProtocol && !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped,
   )) return
   x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
@@ -3348,7 +3352,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
   // no step could begin
-  if (!x.asked(153, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  if (!x.asked(154, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
     valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:88:20'),
@@ -3360,15 +3364,15 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
 /** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu:36) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
-  if (!x.asked(154, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
+  if (!x.asked(155, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
   const i = instanceIn(job)
   const mayArrive = has(get(state.memory.unverified, job.name) ?? emptySet<Slot>(), Slot$({ node, number: job.number }))
   state.roles = x.wrote(
-    155,
+    156,
     setRecord(state.roles, node, i, afterBeginning(recordOf(state.roles, node, i), job.task, mayArrive)),
   )
-  if (x.asked(156, target !== node)) {
-    state.roles = x.wrote(157, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
+  if (x.asked(157, target !== node)) {
+    state.roles = x.wrote(158, setRecord(state.roles, target, i, expectingArrival(recordOf(state.roles, target, i))))
   }
 }
 
@@ -3378,14 +3382,14 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: Ending): 
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
   // the result changes no role
   if (!x.asked(
-    158,
+    159,
     isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/roles.mu:46:19')) &&
       job.class !== 'stonith',
   )) return
   const result = outcome(job, ending.status, ending.code, ending.at, false)
   const before2 = recordOf(state.roles, node, instanceIn(job))
   state.roles = x.wrote(
-    159,
+    160,
     setRecord(
       state.roles,
       node,
@@ -3404,10 +3408,10 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const cib = state.replica.cluster.cib
   for (const [n, h] of pairs(keepKeys(state.replica.cluster.hosts, nodes))) {
     for (const history of hostHistory(x, h).histories.items) {
-      if (x.asked(160, history.class !== 'stonith')) {
+      if (x.asked(161, history.class !== 'stonith')) {
         const i = instanceOf(history)
         state.roles = x.wrote(
-          161,
+          162,
           setRecord(
             state.roles,
             n,
@@ -3430,7 +3434,7 @@ function reportRoles(x: ControllerWork): void {
   const { config, state } = x
   // there is nothing to report
   if (!x.asked(
-    162,
+    163,
     config.carriesRoles && state.ringProtocol >= rolesProtocol && (size(state.roles) !== 0 || state.mayHaveForgotten),
   )) return
   x.emit(Announce$({
@@ -3457,7 +3461,7 @@ function reportDroppedRoles(x: ControllerWork): void {
 /** spec/cluster/controller/roles.mu:83 */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
-  if (x.asked(163, state.ringProtocol >= rolesProtocol)) {
+  if (x.asked(164, state.ringProtocol >= rolesProtocol)) {
     const merged = merge(
       mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
         state.members.items.map(n => [n, rolesOfMember(state.roleReports, n, state.doubted)] as const),
@@ -3479,18 +3483,18 @@ function mergeRoles(x: ControllerWork): void {
         ),
       ),
     )
-    state.roles = x.wrote(164, keepPairs(merged, (n3, records) => size(records) !== 0))
+    state.roles = x.wrote(165, keepPairs(merged, (n3, records) => size(records) !== 0))
   } else {
-    state.roles = x.wrote(165, keepKeys(state.roles, setOf<NodeId>([self])))
+    state.roles = x.wrote(166, keepKeys(state.roles, setOf<NodeId>([self])))
   }
   if (x.asked(
-    166,
+    167,
     subset(ringNodesOf(state.replica.cluster), state.members) ||
       dropKeys(state.reports, setOf<NodeId>([self])).values.some(r2 => !r2.fresh),
   )) {
-    state.mayHaveForgotten = x.wrote(167, false)
+    state.mayHaveForgotten = x.wrote(168, false)
   }
-  state.roleReports = x.wrote(168, emptyMap<NodeId, RoleReport>())
+  state.roleReports = x.wrote(169, emptyMap<NodeId, RoleReport>())
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
 
@@ -3498,14 +3502,14 @@ function mergeRoles(x: ControllerWork): void {
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
-  if (!x.asked(169, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
+  if (!x.asked(170, state.ringProtocol >= rolesProtocol && has(state.replica.cluster.hosts, confirmation.node))) return
   const objection = objectionTo(confirmation, state.roles, state.replica.cluster)
   const instances = objection === null
     ? instancesLoweredBy(confirmation, state.roles, state.replica.cluster)
     : emptySet<Instance>()
   x.emit(ConfirmationDecided$({ kind: 'ConfirmationDecided', confirmation, instances, objection, origin }))
-  if (!x.asked(170, size(instances) !== 0)) return // no role is lowered
-  state.roles = x.wrote(171, applyConfirmation(state.roles, confirmation, state.replica.cluster))
+  if (!x.asked(171, size(instances) !== 0)) return // no role is lowered
+  state.roles = x.wrote(172, applyConfirmation(state.roles, confirmation, state.replica.cluster))
   abortTransition(x, 'the gate may admit what it has refused')
 }
 
@@ -3525,7 +3529,7 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
 /** spec/cluster/controller/deletions.mu:16 */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
-  state.deletions = x.wrote(172, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
+  state.deletions = x.wrote(173, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
@@ -3533,7 +3537,7 @@ function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<str
 function reportDeletions(x: ControllerWork): void {
   const { state } = x
   // there is nothing to report
-  if (!x.asked(173, size(state.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) return
+  if (!x.asked(174, size(state.deletions) !== 0 && state.ringProtocol >= deletionProtocol)) return
   x.emit(Announce$({
     kind: 'Announce',
     word: DeletionsKnown$({ kind: 'DeletionsKnown', ring: state.ring, deletions: state.deletions }),
@@ -3546,9 +3550,9 @@ function reportDeletions(x: ControllerWork): void {
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
-  state.deletions = x.wrote(174, stillDeleted(state.deletions, state.replica.cluster.cib))
+  state.deletions = x.wrote(175, stillDeleted(state.deletions, state.replica.cluster.cib))
   state.replica = x.wrote(
-    175,
+    176,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: withDeletions(
@@ -3563,12 +3567,12 @@ function shareDeletions(x: ControllerWork): void {
 /** spec/cluster/controller/deletions.mu:35 */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(176, size(state.deletions) !== 0)) return // no deletion is in progress
+  if (!x.asked(177, size(state.deletions) !== 0)) return // no deletion is in progress
   let unprobed: SortedSet<string> = emptySet<string>()
   for (const report of state.reports.values) {
     unprobed = union(unprobed, setOf<string>(report.unprobed.items.map(job => job.name)))
   }
-  state.deletions = x.wrote(177, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
+  state.deletions = x.wrote(178, unfinished(state.deletions, state.replica.cluster.cib, unprobed))
   shareDeletions(x)
 }
 
@@ -3579,17 +3583,17 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
   // no member would compare it
-  if (!x.asked(178, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  if (!x.asked(179, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
   let compared: SortedMap<number, DigestedStep> = mapValues(
     planned,
     s => DigestedStep$({ command: s.deed, after: s.after }),
   )
-  if (x.asked(179, isFallback)) {
+  if (x.asked(180, isFallback)) {
     compared = put(compared, -1, DigestedStep$({ command: Passes$({ kind: 'Passes' }), after: emptySet<number>() }))
   }
   const digest = digestOfPlan(compared)
   state.expectedDigests = x.wrote(
-    180,
+    181,
     mapOf<NodeId, List<string>>(
       without(state.members, setOf<NodeId>([self])).items.map(
         n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
@@ -3602,10 +3606,10 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
 /** spec/cluster/controller/plan-digests.mu:38 */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
-  if (!x.asked(181, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
-  if (x.asked(182, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+  if (!x.asked(182, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(183, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
     state.expectedDigests = x.wrote(
-      183,
+      184,
       put(
         state.expectedDigests,
         from2,
@@ -3613,7 +3617,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
       ),
     )
   } else {
-    state.dissenter = x.wrote(184, from2)
+    state.dissenter = x.wrote(185, from2)
     abortTransition(x, 'the members have computed different plans')
     x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
     x.arm(ringRenewal, delay(renewalDelay, 'spec/cluster/controller/plan-digests.mu:46:7'))
@@ -3623,15 +3627,15 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 /** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:30) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
-  if (x.asked(185, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
-    state.planFailed = x.wrote(186, false)
+  if (x.asked(186, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
+    state.planFailed = x.wrote(187, false)
     return $delegated('cluster/planner.planTransition', planTransition, input2)
   }
-  if (x.asked(187, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
+  if (x.asked(188, size(state.unableToPlan) !== 0 && !has(state.unableToPlan, self))) {
     return null
   }
-  if (x.asked(188, has(state.armed, planPause))) {
-    state.planFailed = x.wrote(189, true)
+  if (x.asked(189, has(state.armed, planPause))) {
+    state.planFailed = x.wrote(190, true)
     return null
   }
   const it = $attempt<PlanOutcome>(
@@ -3640,15 +3644,15 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   )
   if (it.kind === 'Thrown') {
     const { error } = it
-    state.planFailed = x.wrote(190, true)
+    state.planFailed = x.wrote(191, true)
     x.emit(PlanFailed$({ kind: 'PlanFailed', error }))
   } else {
     const { plan } = it
-    if (x.asked(191, state.planFailed && has(state.unableToPlan, self))) {
+    if (x.asked(192, state.planFailed && has(state.unableToPlan, self))) {
       x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: true }) }))
     }
-    state.planFailed = x.wrote(192, false)
-    if (x.asked(193, size(state.unableToPlan) === 0)) {
+    state.planFailed = x.wrote(193, false)
+    if (x.asked(194, size(state.unableToPlan) === 0)) {
       return plan
     }
   }
@@ -3658,7 +3662,7 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
 /** spec/cluster/controller/failed-plans.mu:54 */
 function reportIfUnableToPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(194, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
+  if (x.asked(195, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
     x.emit(Announce$({ kind: 'Announce', word: CanPlan$({ kind: 'CanPlan', ring: state.ring, able: false }) }))
   }
 }
@@ -3667,10 +3671,10 @@ function reportIfUnableToPlan(x: ControllerWork): void {
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
-    195,
+    196,
     able ? without(state.unableToPlan, setOf<NodeId>([node])) : union(state.unableToPlan, setOf<NodeId>([node])),
   )
-  if (x.asked(196, state.phase === 'Acting')) {
+  if (x.asked(197, state.phase === 'Acting')) {
     abortTransition(x, 'a member can plan again')
   }
 }
@@ -3679,19 +3683,19 @@ function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
-  state.exposed = x.wrote(197, size(state.doubted) !== 0)
+  state.exposed = x.wrote(198, size(state.doubted) !== 0)
   state.vacant = x.wrote(
-    198,
+    199,
     mapOf<string, boolean>(keysOf(state.vacant).items.map(ticket => [ticket, false] as const)),
   )
-  state.routes = x.wrote(199, emptyMap<number, Route>())
-  state.lasting = x.wrote(200, emptySet<number>())
-  state.delays = x.wrote(201, emptyMap<number, number>())
-  state.nextExpiry = x.wrote(202, null)
+  state.routes = x.wrote(200, emptyMap<number, Route>())
+  state.lasting = x.wrote(201, emptySet<number>())
+  state.delays = x.wrote(202, emptyMap<number, number>())
+  state.nextExpiry = x.wrote(203, null)
   rearrange(x, List.of<Replan>())
-  state.partial = x.wrote(203, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
+  state.partial = x.wrote(204, input2.urgent || state.steps.values.some(s => taskOf(s) !== ''))
   state.barred = x.wrote(
-    204,
+    205,
     given(
       place(x),
       it =>
@@ -3709,13 +3713,13 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
 /** spec/cluster/controller/overdue-plans.mu:65 */
 function hurryPlan(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(205, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
-  state.delayedPlan = x.wrote(206, 'UrgentPlan')
-  if (x.asked(207, !has(state.armed, urgency))) {
+  if (!x.asked(206, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
+  state.delayedPlan = x.wrote(207, 'UrgentPlan')
+  if (x.asked(208, !has(state.armed, urgency))) {
     x.arm(ticketWait, delay(longestTicketWait, 'spec/cluster/controller/overdue-plans.mu:68:29'))
   }
   x.arm(urgency, delay(longestStall, 'spec/cluster/controller/overdue-plans.mu:69:5'))
-  if (x.asked(208, !has(state.armed, ticketWait))) {
+  if (x.asked(209, !has(state.armed, ticketWait))) {
     abandonUrgentPlan(x)
   }
 }
@@ -3723,7 +3727,7 @@ function hurryPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu:74 */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(209, state.delayedPlan === 'UrgentPlan')) {
+  if (x.asked(210, state.delayedPlan === 'UrgentPlan')) {
     abandonPlan(x, 'it takes too long for a site that may have lost a ticket')
   }
 }
@@ -3731,7 +3735,7 @@ function abandonUrgentPlan(x: ControllerWork): void {
 /** spec/cluster/controller/overdue-plans.mu:81 */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
-  state.delayedPlan = x.wrote(210, 'NoDelayedPlan')
+  state.delayedPlan = x.wrote(211, 'NoDelayedPlan')
   x.cancel(planWait)
   x.arm(planPause, 10000)
   x.emit(PlanFailed$({ kind: 'PlanFailed', error: why }))
@@ -3744,9 +3748,9 @@ function abandonPlan(x: ControllerWork, why: string): void {
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(211, true)
-  state.onlyNotified = x.wrote(212, false)
-  state.restarting = x.wrote(213, emptySet<number>())
+  state.stale = x.wrote(212, true)
+  state.onlyNotified = x.wrote(213, false)
+  state.restarting = x.wrote(214, emptySet<number>())
 }
 
 /**
@@ -3756,7 +3760,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    214,
+    215,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:50:28'),
@@ -3765,16 +3769,16 @@ function afterEvent(x: ControllerWork): void {
   )
   advance(x)
   if (x.asked(
-    215,
+    216,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(216, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(217, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(217, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(218, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -3784,7 +3788,7 @@ function afterEvent(x: ControllerWork): void {
     !state.waits,
   )
   roster = alter(roster, { active: union(roster.active, holdersAmong(x, roster.gone)) })
-  if (x.asked(218, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(219, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -3796,34 +3800,34 @@ function afterEvent(x: ControllerWork): void {
  */
 function advance(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(219, state.dissenter === null)) return // the status has to be exchanged again
+  if (!x.asked(220, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(220, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(221, state.stale)) {
+  if (!x.asked(221, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(222, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(222, !state.held)) return // satellites have yet to report
-  if (!x.asked(223, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(224, state.stale && !underWay(x))) {
+  if (!x.asked(223, !state.held)) return // satellites have yet to report
+  if (!x.asked(224, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(225, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(225, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(226, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(226, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(227, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:89:5')
     computeTransition(x)
   }
-  if (x.asked(227, state.stale)) {
-    state.due = x.wrote(228, emptySet<number>())
-    state.backlog = x.wrote(229, emptyMap<number, List<number>>())
+  if (x.asked(228, state.stale)) {
+    state.due = x.wrote(229, emptySet<number>())
+    state.backlog = x.wrote(230, emptyMap<number, List<number>>())
   }
-  if (!x.asked(230, !state.stale)) return // actions are in flight
+  if (!x.asked(231, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(231, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(232, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:97:5')
     for (const id of next.items) {
       admit(x, id)
@@ -3831,9 +3835,9 @@ function advance(x: ControllerWork): void {
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(232, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(233, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(233, size(absent) >= size(state.members))) {
+    if (x.asked(234, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -3861,9 +3865,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(234, emptySet<number>())
+  state.due = x.wrote(235, emptySet<number>())
   if (x.asked(
-    235,
+    236,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -3881,8 +3885,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(236, isFull(x, h))) {
-        state.backlog = x.wrote(237, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(237, isFull(x, h))) {
+        state.backlog = x.wrote(238, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -3898,10 +3902,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:141:54'))
-  for (let turn = 0; x.asked(238, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(239, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:141:5')
     if (x.asked(
-      239,
+      240,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:143:10')) &&
         !valueAt(
           state.steps,
@@ -3914,7 +3918,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    240,
+    241,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -3926,21 +3930,21 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      241,
+      242,
       !same(
         valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
         taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:152:55')) !== taskNotify,
     )) {
-      state.onlyNotified = x.wrote(242, false)
+      state.onlyNotified = x.wrote(243, false)
     }
-    state.due = x.wrote(243, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(244, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      244,
+      245,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:156:39')),
     )
-    state.steps = x.wrote(245, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(246, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -3949,7 +3953,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:169)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(246, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(247, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:170:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -3985,10 +3989,10 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(247, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(248, requests)
-  if (x.asked(249, size(requests) === 0)) {
-    state.deadManFailed = x.wrote(250, false)
+  if (!x.asked(248, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(249, requests)
+  if (x.asked(250, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(251, false)
   }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
@@ -3999,13 +4003,13 @@ function computeTransition(x: ControllerWork): void {
   forgetFinishedDeletions(x)
   const input2 = planInput(x)
   const planned = tryToPlan(x, input2)
-  if (x.asked(251, planned === null)) {
+  if (x.asked(252, planned === null)) {
     beginFallback(x, input2)
   }
-  if (!x.asked(252, planned !== null)) return // a member cannot plan
+  if (!x.asked(253, planned !== null)) return // a member cannot plan
   if (planned !== null) {
-    if (x.asked(253, planned.begins)) {
-      state.memory = x.wrote(254, input2.memory)
+    if (x.asked(254, planned.begins)) {
+      state.memory = x.wrote(255, input2.memory)
       beginTransition(x, planned, input2.urgent || planned.bypassesFencing)
     } else {
       for (const s of planned.steps.values) {
@@ -4023,14 +4027,14 @@ function computeTransition(x: ControllerWork): void {
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
-  state.followsFallback = x.wrote(255, isFallback)
-  state.stale = x.wrote(256, false)
-  state.restarting = x.wrote(257, emptySet<number>())
-  state.refusals = x.wrote(258, List.of<RefusedAction>())
-  state.steps = x.wrote(259, planned)
-  state.index = x.wrote(260, indexOf(state.steps))
-  state.due = x.wrote(261, keysOf(state.steps))
-  state.backlog = x.wrote(262, emptyMap<number, List<number>>())
+  state.followsFallback = x.wrote(256, isFallback)
+  state.stale = x.wrote(257, false)
+  state.restarting = x.wrote(258, emptySet<number>())
+  state.refusals = x.wrote(259, List.of<RefusedAction>())
+  state.steps = x.wrote(260, planned)
+  state.index = x.wrote(261, indexOf(state.steps))
+  state.due = x.wrote(262, keysOf(state.steps))
+  state.backlog = x.wrote(263, emptyMap<number, List<number>>())
 }
 
 /** spec/cluster/controller/transition.mu:252 */
@@ -4038,36 +4042,36 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   const { state } = x
   const work = plan.transition.work
   beginSteps(x, plan.steps, false)
-  state.doubted = x.wrote(263, plan.doubted)
-  state.exposed = x.wrote(264, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(265, routesOf(state.steps, work))
-  state.lasting = x.wrote(266, unabortable(state.steps, work))
+  state.doubted = x.wrote(264, plan.doubted)
+  state.exposed = x.wrote(265, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(266, routesOf(state.steps, work))
+  state.lasting = x.wrote(267, unabortable(state.steps, work))
   state.delays = x.wrote(
-    267,
+    268,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(
-      268,
+      269,
       put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket) && !isHeldByDeleted(work, ticket)),
     )
-    if (x.asked(269, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:262:10'))) {
+    if (x.asked(270, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:262:10'))) {
       const result = confirmsVacancy(x, ticket)
-      state.vacant = x.wrote(270, put(state.vacant, ticket, result))
+      state.vacant = x.wrote(271, put(state.vacant, ticket, result))
     }
-    if (x.asked(271, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:263:10') && !done2)) {
+    if (x.asked(272, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:263:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(272, plan.notifiesOnce)
-  state.locks = x.wrote(273, plan.locks)
-  if (x.asked(274, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(273, plan.notifiesOnce)
+  state.locks = x.wrote(274, plan.locks)
+  if (x.asked(275, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(275, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(276, nextExpiryIn(work))
   state.barred = x.wrote(
-    276,
+    277,
     given(
       place(x),
       it =>
@@ -4075,7 +4079,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(277, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(278, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -4094,26 +4098,26 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(278, admitted)) return // the gate has refused it
+  if (!x.asked(279, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:312:45').action
-  if (x.asked(279, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(280, dropKeys(state.locks, setOf<string>([job.name])))
+  if (x.asked(280, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(281, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(281, has(state.remotes, h))) {
+  if (x.asked(282, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(282, route !== null)) {
-    state.doubted = x.wrote(283, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(283, route !== null)) {
+    state.doubted = x.wrote(284, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(284, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(285, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        285,
+        286,
         put(
           state.reports,
           n,
@@ -4124,9 +4128,9 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
       )
     }
   }
-  if (!x.asked(286, h === place(x))) return // another node runs it
-  state.own = x.wrote(287, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(288, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(287, h === place(x))) return // another node runs it
+  state.own = x.wrote(288, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(289, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
@@ -4146,19 +4150,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:336:59'))
         : false,
   )
-  if (x.asked(289, hostOf(step) === null || unreachable)) {
+  if (x.asked(290, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(290, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(291, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      291,
+      292,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:343:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(292, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(293, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -4176,8 +4180,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h3, job: job2 } = it2
       setHostHistory(x, h3, withoutMonitor(hostHistory(x, h3), job2))
       commandSatellite(x, h3, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(293, h3 === place(x))) return // another node cancels it
-      state.own = x.wrote(294, withoutMonitor(state.own, job2))
+      if (!x.asked(294, h3 === place(x))) return // another node cancels it
+      state.own = x.wrote(295, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -4191,11 +4195,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h5, name: name3 } = it2
       const mayBeActive = hostHistory(x, h5).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(295, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(296, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h5)))
-      if (x.asked(296, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(297, !mayBeActive && hostHistory(x, h5).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          297,
+          298,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -4210,8 +4214,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
-      if (x.asked(298, state.exposed)) {
-        if (x.asked(299, h6 === place(x))) {
+      if (x.asked(299, state.exposed)) {
+        if (x.asked(300, h6 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -4221,7 +4225,7 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h7 } = it2
       state.replica = x.wrote(
-        300,
+        301,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
@@ -4236,8 +4240,8 @@ function fire(x: ControllerWork, id: number): void {
         }),
       )
       commandSatellite(x, h7, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(301, h7 === place(x))) return // another node leaves
-      state.released = x.wrote(302, true)
+      if (!x.asked(302, h7 === place(x))) return // another node leaves
+      state.released = x.wrote(303, true)
       x.emit(Departing$({
         kind: 'Departing',
         vacant: size(activeIn(state.own)) === 0 &&
@@ -4259,8 +4263,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(303, host === place(x))) {
-    state.own = x.wrote(304, withFailuresCleared(state.own, name2))
+  if (x.asked(304, host === place(x))) {
+    state.own = x.wrote(305, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -4269,8 +4273,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(305, host === place(x))) {
-    state.own = x.wrote(306, withoutHistory(state.own, name2))
+  if (x.asked(306, host === place(x))) {
+    state.own = x.wrote(307, withoutHistory(state.own, name2))
   }
 }
 
@@ -4283,12 +4287,12 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(307, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(308, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(308, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(309, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -4368,7 +4372,7 @@ function hostHistory({ state }: ControllerReading, host: number): Own {
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:128)
+ * (spec/cluster/controller/results.mu:129)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -4754,375 +4758,376 @@ const sites: readonly Site[] = [
   /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 50, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
   /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 52, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
   /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 14, text: 'not isKnownFailure', reason: 'the plan has allowed for this result' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 65, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 69 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 70, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
-  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 72, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 74, column: 8, text: 'not aborted' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 74, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 79, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 74 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 80, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 84, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 85, column: 8, text: 'not alive' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 86, column: 5, text: 'roles := roles - { node }', field: 'roles' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 91, column: 8, text: 'alive or over == {}' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 98, column: 8, text: 'node == self' },
-  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 106, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 111, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 116, column: 8, text: 'node == self' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 116, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 8, text: 'self in nodes' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 90 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 84, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 92 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 118, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 119, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 95 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 137, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 157, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 99 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 166, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 172, column: 17, text: 'n in keys(reports)' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 177, column: 8, text: 'given.hosts != before.hosts' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 179, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 183, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 31, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 32, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 109 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 45, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
-  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 8, text: 'self == min(members)' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 8, text: 'host in remotes' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
-  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 123 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
-  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
-  /* 136 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 138 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
-  /* 143 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 148 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
-  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
-  /* 162 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
-  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
-  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
-  /* 173 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 22, column: 10, text: 'deletions != {} and ringProtocol >= deletionProtocol', reason: 'there is nothing to report' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 28, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 29, column: 5, text: 'replica.cluster.cib := withDeletions( replica.cluster.cib, if ringProtocol >= deletionProtocol then deletions else {} )', field: 'replica' },
-  /* 176 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 36, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
-  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
-  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 8, text: 'phase == Acting' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 69, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 70, column: 5, text: 'routes := {}', field: 'routes' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 71, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 72, column: 5, text: 'delays := {}', field: 'delays' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 73, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 75, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 76, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 66, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 68, column: 8, text: 'not armed(urgency)' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 70, column: 8, text: 'not armed(ticketWait)' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'delayedPlan == UrgentPlan' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 67, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and not underWay()' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 226 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'aborted and not underWay()' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'aborted' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'due := {}', field: 'due' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 92, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 230 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 94, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 231 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'next != []' },
-  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 104, column: 10, text: 'size(absent) >= size(members)' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 5, text: 'due := {}', field: 'due' },
-  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 122, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 236 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 133, column: 21, text: 'isFull(h)' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 133, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 238 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 143, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 241 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 152, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 246 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 170, column: 11, text: 'unblockedLasting() != {}' },
-  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'requests == {}' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'planned == None' },
-  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
-  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'plan.begins' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'followsFallback := isFallback', field: 'followsFallback' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'steps := planned', field: 'steps' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
-  /* 269 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 10, text: 'vacant[ticket]' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
-  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'vacant[ticket] and not done' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'h in remotes' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'route != None' },
-  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 287 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 339, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 341, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 344, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 293 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 363, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 366, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 298 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 372, column: 29, text: 'exposed' },
-  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 372, column: 43, text: 'Some(h) == place()' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 301 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 379, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 380, column: 9, text: 'released := true', field: 'released' },
-  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 391, column: 8, text: 'Some(host) == place()' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 396, column: 8, text: 'Some(host) == place()' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 396, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 403, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 308 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 405, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 309 */ { kind: 'assign', file, line: 219, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 310 */ { kind: 'assign', file, line: 220, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 311 */ { kind: 'assign', file, line: 222, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'companions := companions & along', field: 'companions' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := {}', field: 'members' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 35, column: 5, text: 'members := all', field: 'members' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 317 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 8, text: 'not established' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
-  /* 322 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 324 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'self in keys(reports)' },
-  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 221, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
-  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
-  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
-  /* 330 */ { kind: 'where', file, line: 231, column: 41, text: 'theirs == ring and from in members' },
-  /* 331 */ { kind: 'assign', file, line: 232, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 332 */ { kind: 'if', file, line: 233, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 333 */ { kind: 'if', file, line: 234, column: 12, text: 'members subset keys(reports)' },
-  /* 334 */ { kind: 'where', file, line: 236, column: 44, text: 'theirs == ring' },
-  /* 335 */ { kind: 'assign', file, line: 236, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 336 */ { kind: 'where', file, line: 237, column: 34, text: 'theirs == ring' },
-  /* 337 */ { kind: 'assign', file, line: 237, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 338 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
-  /* 339 */ { kind: 'assign', file, line: 238, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
-  /* 340 */ { kind: 'where', file, line: 239, column: 43, text: 'theirs == ring' },
-  /* 341 */ { kind: 'assign', file, line: 239, column: 61, text: 'deletions := deletions + known', field: 'deletions' },
-  /* 342 */ { kind: 'where', file, line: 240, column: 35, text: 'theirs == ring' },
-  /* 343 */ { kind: 'where', file, line: 241, column: 40, text: 'theirs == ring' },
-  /* 344 */ { kind: 'assign', file, line: 241, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 345 */ { kind: 'where', file, line: 242, column: 28, text: 'from in keys(reports)' },
-  /* 346 */ { kind: 'assign', file, line: 242, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 347 */ { kind: 'where', file, line: 243, column: 42, text: 'from in keys(reports)' },
-  /* 348 */ { kind: 'assign', file, line: 243, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 349 */ { kind: 'where', file, line: 248, column: 35, text: 'done and from in keys(reports)' },
-  /* 350 */ { kind: 'assign', file, line: 249, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 351 */ { kind: 'if', file, line: 250, column: 12, text: 'from in roleReports and node != from' },
-  /* 352 */ { kind: 'assign', file, line: 251, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
-  /* 353 */ { kind: 'if', file, line: 253, column: 12, text: 'from == self' },
-  /* 354 */ { kind: 'assign', file, line: 253, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 355 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
-  /* 356 */ { kind: 'where', file, line: 256, column: 42, text: 'theirs == ring' },
-  /* 357 */ { kind: 'if', file, line: 256, column: 63, text: 'fencer == self' },
-  /* 358 */ { kind: 'where', file, line: 259, column: 30, text: 'from in keys(reports)' },
-  /* 359 */ { kind: 'where', file, line: 269, column: 35, text: 'done' },
-  /* 360 */ { kind: 'where', file, line: 270, column: 32, text: 'holdsUpDeadMan(node)' },
-  /* 361 */ { kind: 'assign', file, line: 271, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
-  /* 362 */ { kind: 'where', file, line: 274, column: 34, text: 'done' },
-  /* 363 */ { kind: 'where', file, line: 275, column: 28, text: 'not unfencingFailed' },
-  /* 364 */ { kind: 'assign', file, line: 276, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 365 */ { kind: 'where', file, line: 280, column: 28, text: 'from in keys(reports)' },
-  /* 366 */ { kind: 'assign', file, line: 281, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 367 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
-  /* 368 */ { kind: 'where', file, line: 285, column: 42, text: 'theirs == ring' },
-  /* 369 */ { kind: 'if', file, line: 285, column: 63, text: 'fencer == self' },
-  /* 370 */ { kind: 'where', file, line: 288, column: 30, text: 'from in keys(reports)' },
-  /* 371 */ { kind: 'if', file, line: 290, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
-  /* 372 */ { kind: 'assign', file, line: 292, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 373 */ { kind: 'assign', file, line: 295, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 374 */ { kind: 'where', file, line: 297, column: 42, text: 'theirs == ring' },
-  /* 375 */ { kind: 'where', file, line: 298, column: 35, text: 'theirs == ring' },
-  /* 376 */ { kind: 'where', file, line: 300, column: 40, text: 'theirs == ring' },
-  /* 377 */ { kind: 'assign', file, line: 309, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 378 */ { kind: 'assign', file, line: 310, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 379 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 121, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 380 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 123, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 381 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 137, column: 8, text: 'done and action != "on"' },
-  /* 382 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 137, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 384 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 385 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 386 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 387 */ { kind: 'when', file, line: 330, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
-  /* 388 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 389 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
-  /* 390 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 391 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 392 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 89, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 394 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 90, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 395 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'phase == Acting' },
-  /* 396 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 397 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 97, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 398 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 98, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 399 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 403 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 404 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 405 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 406 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 407 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 410 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 411 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
-  /* 412 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 414 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 415 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
-  /* 416 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 417 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
-  /* 418 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 419 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
-  /* 421 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
-  /* 424 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
-  /* 425 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
-  /* 426 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 44, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
-  /* 427 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 45, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
-  /* 428 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 47, column: 8, text: 'usesTickets or afterHalt' },
-  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 48, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
-  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 15, text: 'usesTickets' },
-  /* 431 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 56, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
-  /* 432 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
-  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 90, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
-  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 8, text: 'planFailed' },
-  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
-  /* 436 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 55, column: 12, text: 'mine != {}' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 71 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 73, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 75, column: 8, text: 'not aborted' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 75, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 80, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 81, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 85, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 86, column: 8, text: 'not alive' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'roles := roles - { node }', field: 'roles' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
+  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
+  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 112, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 117, column: 8, text: 'node == self' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 117, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 62, column: 8, text: 'self in nodes' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 62, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 65, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 84, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 118, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 119, column: 5, text: 'roles := roles & (keys(cluster.hosts) + members)', field: 'roles' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 137, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 138, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 157, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 100 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 166, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 172, column: 17, text: 'n in keys(reports)' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 177, column: 8, text: 'given.hosts != before.hosts' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 178, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 179, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 182, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 183, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 31, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 32, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 45, column: 10, text: 'remotes != {} and ringProtocol >= rivalsProtocol', reason: 'the cluster has no satellites' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 10, text: 'node in rivalsIn(cluster) and not isClean(cluster.cib.nodes[cluster.hosts[node]])', reason: 'it was no rival' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 10, text: 'missing != {}', reason: 'no satellite waits for its fencing' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 8, text: 'self == min(members)' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 57, column: 8, text: 'host in remotes' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 27, column: 18, text: 'node == self' },
+  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 31, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 32, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 119 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 52, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 58, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 60, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 61, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 124 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 69, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 70, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'self == senior()' },
+  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 100, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 101, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 102, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 104, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 119, column: 8, text: 'keepsTime(node)' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 119, column: 26, text: 'replica.cluster.cib.now := max(now, ending.at)', field: 'replica' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 120, column: 10, text: 'ringProtocol >= seniorClockProtocol and failed(job, ending) and ending.at < now', reason: 'the result has kept its date' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'postdated[node] := { date: reported for date, reported in get(postdated, node) ?? {} where hasFailureAt(history, date) } + { now: ending.at }', field: 'postdated' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 134, column: 12, text: 'corrected < date' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 136, column: 11, text: 'postdated[node] := postdated[node] - { date } + { corrected: reported }', field: 'postdated' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 146, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 147, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 153, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 58, column: 8, text: 'isGated' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 18, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 66, column: 10, text: 'stopDueBeforeUnfencing(gateView(), node) is Some(job)', reason: 'no failed instance is left there' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 73, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 74, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 75, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 80, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 87, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 37, column: 10, text: 'job.class != "stonith" and cancelsMonitors(job)', reason: 'the operation changes no role' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 40, column: 5, text: 'setRecord(roles, node, i, afterBeginning(recordOf(roles, node, i), job.task, mayArrive))', field: 'roles' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 41, column: 8, text: 'target != node' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 41, column: 25, text: 'setRecord(roles, target, i, expectingArrival(recordOf(roles, target, i)))', field: 'roles' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 46, column: 10, text: 'isOnline(replica.cluster.cib.nodes[h]) and job.class != "stonith"', reason: 'the result changes no role' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 49, column: 5, text: 'setRecord( roles, node, instanceIn(job), afterDelivery(before, result, historyOf(hostHistory(h), job), replica.cluster.cib) )', field: 'roles' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 62, column: 12, text: 'history.class != "stonith"' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 64, column: 11, text: 'setRecord(roles, n, i, afterHistory(recordOf(roles, n, i), history, cib, isOnline(cib.nodes[h])))', field: 'roles' },
+  /* 163 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 71, column: 10, text: 'config.carriesRoles and ringProtocol >= rolesProtocol and (roles != {} or mayHaveForgotten)', reason: 'there is nothing to report' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 84, column: 8, text: 'ringProtocol >= rolesProtocol' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 91, column: 7, text: 'roles := { n: records for n, records in merged where records != {} }', field: 'roles' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 93, column: 7, text: 'roles := roles & { self }', field: 'roles' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/roles.mu', line: 95, column: 8, text: 'ringNodesOf(replica.cluster) subset members or exists _, r in reports - { self }: not r.fresh' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 96, column: 7, text: 'mayHaveForgotten := false', field: 'mayHaveForgotten' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 98, column: 5, text: 'roleReports := {}', field: 'roleReports' },
+  /* 170 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 103, column: 10, text: 'ringProtocol >= rolesProtocol and confirmation.node in replica.cluster.hosts', reason: 'the gate has no such record' },
+  /* 171 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 107, column: 10, text: 'instances != {}', reason: 'no role is lowered' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 108, column: 5, text: 'applyConfirmation(roles, confirmation, replica.cluster)', field: 'roles' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 17, column: 5, text: 'deletions := deletions + deletionsBetween(before, replica.cluster.cib, changed)', field: 'deletions' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 22, column: 10, text: 'deletions != {} and ringProtocol >= deletionProtocol', reason: 'there is nothing to report' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 28, column: 5, text: 'deletions := stillDeleted(deletions, replica.cluster.cib)', field: 'deletions' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 29, column: 5, text: 'replica.cluster.cib := withDeletions( replica.cluster.cib, if ringProtocol >= deletionProtocol then deletions else {} )', field: 'replica' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/deletions.mu', line: 36, column: 10, text: 'deletions != {}', reason: 'no deletion is in progress' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/deletions.mu', line: 39, column: 5, text: 'deletions := unfinished(deletions, replica.cluster.cib, unprobed)', field: 'deletions' },
+  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 30, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 32, column: 8, text: 'isFallback' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 39, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 40, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 41, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 43, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 31, column: 8, text: 'not config.survivesFailedPlans or ringProtocol < fallbackProtocol' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 32, column: 7, text: 'planFailed := false', field: 'planFailed' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 35, column: 8, text: 'unableToPlan != {} and self not in unableToPlan' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 36, column: 8, text: 'armed(planPause)' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 37, column: 7, text: 'planFailed := true', field: 'planFailed' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 42, column: 9, text: 'planFailed := true', field: 'planFailed' },
+  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 46, column: 12, text: 'planFailed and self in unableToPlan' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 47, column: 9, text: 'planFailed := false', field: 'planFailed' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 48, column: 12, text: 'unableToPlan == {}' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 55, column: 8, text: 'planFailed and ringProtocol >= fallbackProtocol' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 61, column: 5, text: 'unableToPlan := if able then unableToPlan - { node } else unableToPlan + { node }', field: 'unableToPlan' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/failed-plans.mu', line: 62, column: 8, text: 'phase == Acting' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 68, column: 5, text: 'exposed := doubted != {}', field: 'exposed' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 69, column: 5, text: 'vacant := { ticket: false for ticket in keys(vacant) }', field: 'vacant' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 70, column: 5, text: 'routes := {}', field: 'routes' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 71, column: 5, text: 'unabortableSteps := {}', field: 'lasting' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 72, column: 5, text: 'delays := {}', field: 'delays' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 73, column: 5, text: 'nextExpiry := None', field: 'nextExpiry' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 75, column: 5, text: 'partial := input.urgent or exists _, s in steps: taskOf(s) != ""', field: 'partial' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/failed-plans.mu', line: 76, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredWithoutPlan(replica.cluster.cib, h) }', field: 'barred' },
+  /* 206 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 66, column: 10, text: 'delayedPlan == PatientPlan', reason: 'no plan is delayed, or it is urgent already' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 67, column: 5, text: 'delayedPlan := UrgentPlan', field: 'delayedPlan' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 68, column: 8, text: 'not armed(urgency)' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 70, column: 8, text: 'not armed(ticketWait)' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 75, column: 8, text: 'delayedPlan == UrgentPlan' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 82, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 67, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 85, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted and not underWay()' },
+  /* 226 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 227 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'aborted and not underWay()' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'aborted' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 7, text: 'due := {}', field: 'due' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 92, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 94, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 232 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 97, column: 11, text: 'next != []' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 104, column: 10, text: 'size(absent) >= size(members)' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 5, text: 'due := {}', field: 'due' },
+  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 122, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 237 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 133, column: 21, text: 'isFull(h)' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 133, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 239 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 143, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 152, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 156, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 247 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 170, column: 11, text: 'unblockedLasting() != {}' },
+  /* 248 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 192, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 193, column: 8, text: 'requests == {}' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 193, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'planned == None' },
+  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 229, column: 10, text: 'planned is Some(plan)', reason: 'a member cannot plan' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'plan.begins' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'followsFallback := isFallback', field: 'followsFallback' },
+  /* 257 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'steps := planned', field: 'steps' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket) and not isHeldByDeleted(work, ticket)', field: 'vacant' },
+  /* 270 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 10, text: 'vacant[ticket]' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 27, text: 'vacant[ticket] := confirmsVacancy(ticket)', field: 'vacant' },
+  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'vacant[ticket] and not done' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 275 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'h in remotes' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 8, text: 'route != None' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 289 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 290 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 339, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 291 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 341, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 344, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 352, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 296 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 363, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 297 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 366, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 372, column: 29, text: 'exposed' },
+  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 372, column: 43, text: 'Some(h) == place()' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 302 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 379, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 380, column: 9, text: 'released := true', field: 'released' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 391, column: 8, text: 'Some(host) == place()' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 396, column: 8, text: 'Some(host) == place()' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 396, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 308 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 403, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 309 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 405, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 310 */ { kind: 'assign', file, line: 219, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 311 */ { kind: 'assign', file, line: 220, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 312 */ { kind: 'assign', file, line: 222, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'companions := companions & along', field: 'companions' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := {}', field: 'members' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 35, column: 5, text: 'members := all', field: 'members' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 8, text: 'not established' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'mayHaveForgotten := true', field: 'mayHaveForgotten' },
+  /* 323 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 151, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 324 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'self in keys(reports)' },
+  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 221, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 327 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 39, column: 10, text: 'owner == "Controller" and unsavedSighting == Some(number)', reason: 'it is not the save of the latest newcomer' },
+  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 40, column: 5, text: 'unsavedSighting := None', field: 'unsavedSighting' },
+  /* 329 */ { kind: 'when', file: 'spec/cluster/controller/sightings.mu', line: 41, column: 10, text: 'reportAwaitsSave', reason: 'no report has waited for it' },
+  /* 330 */ { kind: 'assign', file: 'spec/cluster/controller/sightings.mu', line: 42, column: 5, text: 'reportAwaitsSave := false', field: 'reportAwaitsSave' },
+  /* 331 */ { kind: 'where', file, line: 231, column: 41, text: 'theirs == ring and from in members' },
+  /* 332 */ { kind: 'assign', file, line: 232, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 333 */ { kind: 'if', file, line: 233, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 334 */ { kind: 'if', file, line: 234, column: 12, text: 'members subset keys(reports)' },
+  /* 335 */ { kind: 'where', file, line: 236, column: 44, text: 'theirs == ring' },
+  /* 336 */ { kind: 'assign', file, line: 236, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 337 */ { kind: 'where', file, line: 237, column: 34, text: 'theirs == ring' },
+  /* 338 */ { kind: 'assign', file, line: 237, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 339 */ { kind: 'where', file, line: 238, column: 40, text: 'theirs == ring' },
+  /* 340 */ { kind: 'assign', file, line: 238, column: 58, text: 'roleReports[from] := report', field: 'roleReports' },
+  /* 341 */ { kind: 'where', file, line: 239, column: 43, text: 'theirs == ring' },
+  /* 342 */ { kind: 'assign', file, line: 239, column: 61, text: 'deletions := deletions + known', field: 'deletions' },
+  /* 343 */ { kind: 'where', file, line: 240, column: 35, text: 'theirs == ring' },
+  /* 344 */ { kind: 'where', file, line: 241, column: 40, text: 'theirs == ring' },
+  /* 345 */ { kind: 'assign', file, line: 241, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 346 */ { kind: 'where', file, line: 242, column: 28, text: 'from in keys(reports)' },
+  /* 347 */ { kind: 'assign', file, line: 242, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 348 */ { kind: 'where', file, line: 243, column: 42, text: 'from in keys(reports)' },
+  /* 349 */ { kind: 'assign', file, line: 243, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 350 */ { kind: 'where', file, line: 248, column: 35, text: 'done and from in keys(reports)' },
+  /* 351 */ { kind: 'assign', file, line: 249, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 352 */ { kind: 'if', file, line: 250, column: 12, text: 'from in roleReports and node != from' },
+  /* 353 */ { kind: 'assign', file, line: 251, column: 11, text: 'roleReports[from].roles := roleReports[from].roles - { node }', field: 'roleReports' },
+  /* 354 */ { kind: 'if', file, line: 253, column: 12, text: 'from == self' },
+  /* 355 */ { kind: 'assign', file, line: 253, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 356 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
+  /* 357 */ { kind: 'where', file, line: 256, column: 42, text: 'theirs == ring' },
+  /* 358 */ { kind: 'if', file, line: 256, column: 63, text: 'fencer == self' },
+  /* 359 */ { kind: 'where', file, line: 259, column: 30, text: 'from in keys(reports)' },
+  /* 360 */ { kind: 'where', file, line: 269, column: 35, text: 'done' },
+  /* 361 */ { kind: 'where', file, line: 270, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 362 */ { kind: 'assign', file, line: 271, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 363 */ { kind: 'where', file, line: 274, column: 34, text: 'done' },
+  /* 364 */ { kind: 'where', file, line: 275, column: 28, text: 'not unfencingFailed' },
+  /* 365 */ { kind: 'assign', file, line: 276, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 366 */ { kind: 'where', file, line: 280, column: 28, text: 'from in keys(reports)' },
+  /* 367 */ { kind: 'assign', file, line: 281, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 368 */ { kind: 'where', file, line: 284, column: 42, text: 'theirs == ring' },
+  /* 369 */ { kind: 'where', file, line: 285, column: 42, text: 'theirs == ring' },
+  /* 370 */ { kind: 'if', file, line: 285, column: 63, text: 'fencer == self' },
+  /* 371 */ { kind: 'where', file, line: 288, column: 30, text: 'from in keys(reports)' },
+  /* 372 */ { kind: 'if', file, line: 290, column: 12, text: 'index.flying == {} and (lacksPlan() or isRecheckDue(replica.cluster.cib, now)) or isExpiryDue(now)' },
+  /* 373 */ { kind: 'assign', file, line: 292, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 374 */ { kind: 'assign', file, line: 295, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 375 */ { kind: 'where', file, line: 297, column: 42, text: 'theirs == ring' },
+  /* 376 */ { kind: 'where', file, line: 298, column: 35, text: 'theirs == ring' },
+  /* 377 */ { kind: 'where', file, line: 300, column: 40, text: 'theirs == ring' },
+  /* 378 */ { kind: 'assign', file, line: 309, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 379 */ { kind: 'assign', file, line: 310, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 380 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 381 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 382 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
+  /* 383 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 384 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 385 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 386 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 387 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 388 */ { kind: 'when', file, line: 330, column: 10, text: 'sendsTicks()', reason: 'another member keeps the time' },
+  /* 389 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 390 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node not in online()' },
+  /* 391 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 30, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 392 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 31, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 393 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 37, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 394 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 89, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 395 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 90, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 396 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 91, column: 8, text: 'phase == Acting' },
+  /* 397 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 95, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 398 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 97, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 399 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 98, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 400 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 401 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 402 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 403 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 404 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 405 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 79, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 406 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 82, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 407 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 84, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 408 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 409 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 410 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 411 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 108, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 412 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 109, column: 8, text: 'without != inGracePeriod' },
+  /* 413 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 112, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 414 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 113, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 415 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 20, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 416 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 40, column: 8, text: 'phase == Acting and underWay()' },
+  /* 417 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 50, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 418 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'phase == Acting' },
+  /* 419 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 82, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 420 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 86, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 421 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isExpiryDue(reading.utc) or isSetBack' },
+  /* 422 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 92, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 423 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 424 */ { kind: 'when', file: 'spec/cluster/controller/roles.mu', line: 31, column: 10, text: 'instances != {}', reason: 'nothing was left active' },
+  /* 425 */ { kind: 'assign', file: 'spec/cluster/controller/roles.mu', line: 32, column: 5, text: 'roles[self] := { i: leftActive for i in instances }', field: 'roles' },
+  /* 426 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 51, column: 8, text: 'dissenter != None' },
+  /* 427 */ { kind: 'when', file: 'spec/cluster/controller/overdue-plans.mu', line: 44, column: 10, text: 'config.survivesFailedPlans and ringProtocol >= fallbackProtocol', reason: 'some member has no fallback' },
+  /* 428 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 45, column: 5, text: 'delayedPlan := PatientPlan', field: 'delayedPlan' },
+  /* 429 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 47, column: 8, text: 'usesTickets or afterHalt' },
+  /* 430 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 48, column: 8, text: 'vacating or phase == Acting and isVacating(planInput())' },
+  /* 431 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 50, column: 15, text: 'usesTickets' },
+  /* 432 */ { kind: 'assign', file: 'spec/cluster/controller/overdue-plans.mu', line: 56, column: 5, text: 'delayedPlan := NoDelayedPlan', field: 'delayedPlan' },
+  /* 433 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 61, column: 8, text: 'dependencies(replica.cluster.cib) != []' },
+  /* 434 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 90, column: 8, text: 'phase == Waiting or isVacating(planInput())' },
+  /* 435 */ { kind: 'if', file: 'spec/cluster/controller/overdue-plans.mu', line: 95, column: 8, text: 'planFailed' },
+  /* 436 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 34, column: 8, text: 'protocol < rolesProtocol and ringProtocol >= rolesProtocol and not fresh' },
+  /* 437 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -5334,7 +5339,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '3037d09dac380d33c927ff185d9994bfe18ed4fbd48f20e75f3a34a2a28ff3b0',
+  hash: '16df03a35e72ca6a2c1e165b5a6e09a5744d6e8456667541fafdbe5615b0c1a5',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -528,7 +528,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'c52a3f4d59c74fed003b5f2971eae30319bc0f7c69c9c24ab42ce8625728d888',
+  hash: '9e2685ac3aa422befc60514428639d2d2f0c9cfcb7a66d1a64542c394bf0868f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'a3009f190f87de84bbc83a608decb3b1b7cd48198c11e6acaa60463dc0657439',
+  hash: '99806d7e1cbab4ad997a32a32a27691764b567c6a6e66929cdf91e78b1412855',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -715,7 +715,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'ffb203e0a525d3d62aae7ee50617dad619532fb294783d2e67ecfa3ba52f6d23',
+  hash: '8200dcdd8889be1e7eef67ca6e84e1e6d6b7436cf4a1ec343c4fe7cfe8490a34',
   config: settings.fields,
   phases: [],
   state: rules.state,

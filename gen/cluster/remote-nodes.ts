@@ -1474,7 +1474,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '9bb58a51c64124eb38e30b8676139ea111e7df6909afce08765af4ba06ac3095',
+  hash: 'be626205c696a3ae7786a4c4f81474ddaabf554714782a3f2c7680a6b7f5264e',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

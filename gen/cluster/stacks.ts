@@ -337,7 +337,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '8b77925c4b09ff630af1df86e959c5e7a01cab5afaef422c8202479f2ce93a24',
+  hash: '7d232626d256bfd549a68a3c966e084e04a07e4a951109a93258bc69c5995643',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -46,6 +46,8 @@ const deletionProtocol: int = 10
 const rivalsProtocol: int = 10
 /// From this version on, members know which tickets a ticket member manages, and pass requests to it.
 const ticketMembersProtocol: int = 10
+/// From this version on, a planned probe whose result drops the history aborts the transition.
+const repeatedProbeProtocol: int = 10
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

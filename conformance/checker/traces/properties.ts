@@ -13,7 +13,7 @@ import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
 import { type ConditionWorld, compileConditions } from './conditions.ts'
 import { layersOf } from './layers/layers.ts'
-import type { Situation } from './layers/promises.ts'
+import { type Situation, unprovenStarts } from './layers/promises.ts'
 import { Scope } from './layers/scope.ts'
 import { fieldsOf, layoutIn, type MachineFields, type StackLayout } from './layouts.ts'
 import { modelFor } from './model-choice.ts'
@@ -154,7 +154,11 @@ class Properties {
     const timed = this.#monitors.some(({ machine }) => machine.hears.some(shape => shape.name === 'RecordedAt'))
     return {
       properties: () => this.#scope?.checked(this.#names()) ?? this.#names(),
-      notes: () => [...this.#skipped, ...(this.#scope?.notes(this.#names()) ?? [])],
+      notes: () => [
+        ...this.#skipped,
+        ...(this.#scope?.notes(this.#names()) ?? []),
+        ...(this.#scope ? unprovenStarts(this.#situation()) : []),
+      ],
       runs: (node, isReal) => {
         this.#stacks.set(node.self, node.stack)
         this.#withdraw(this.#scope?.runs(node, isReal) ?? [])

@@ -178,7 +178,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: 'b424567bc0eb75ff6f94f3ae77d14e2a11d7bbc112ec57645421784ecfbec150',
+  hash: 'ba2e6cc82d2a0d6ebdc31de137f7d444528c9f21424c3be786f4521182dd0240',
   config: settings.fields,
   phases: [],
   state: rules.state,

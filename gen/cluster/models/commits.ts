@@ -100,7 +100,7 @@ export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: 'c051296deaaaed7b3ba3983f038dd99fc17c536b1a8d20ec7ffbf9237d435c70',
+  hash: 'c84f4a303860d4ed41b5708592095980f9b791dc25f04cf836e5637a10f9d03e',
   config: settings.fields,
   phases: [],
   state: rules.state,

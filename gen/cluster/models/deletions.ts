@@ -243,7 +243,7 @@ export const Services: Machine<ServicesConfig, ServicesState, {
   kind: 'machine',
   name: 'Services',
   module: 'cluster/models/deletions',
-  hash: 'd4ac6968d521a2241f83279f2a4823f11cab4ed80c1565b6243bcf0e528389e1',
+  hash: '3b0eca84227445e1476cbd4c7dcc3feca1ee3536c70582eacc7112a9dfd9db77',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '210980ef2315ca0d70c084051aa96258a43d484bc56ae59516ed69ee4187695a',
+  hash: '07aa214f8356bea4db0cc7e6c945e5486583607872c27155fd5fc1db9815b9fe',
   config: settings.fields,
   phases: [],
   state: rules.state,

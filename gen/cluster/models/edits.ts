@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'f8692b3a705c987b4c60c9063166742126c3d220b13f09956c3cf8a87ee37795',
+  hash: 'e781d924c88150da56c9207b0a255bb7d51c9c9f7c5d8aa8374f9d14941993ee',
   config: settings.fields,
   phases: [],
   state: rules.state,

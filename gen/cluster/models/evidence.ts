@@ -18,6 +18,7 @@ import {
   pairs,
   put,
   size,
+  subset,
   union,
   without,
 } from '../../../src/core/ops.ts'
@@ -163,6 +164,14 @@ export interface RecordedActivityState {
    */
   readonly begun: SortedMap<Role, SortedSet<NodeId>>
   readonly isolates: boolean
+  /**
+   * What was active when its node's trace ended, and counts as ended only because unrecorded steps may have stopped or fenced it.
+   */
+  readonly presumedEnded: SortedMap<Role, SortedSet<NodeId>>
+  /**
+   * The starts that were within their limit only by that presumption, with the nodes concerned. `muster conform` names them.
+   */
+  readonly unproven: SortedMap<string, SortedSet<NodeId>>
   readonly armed: SortedSet<Named>
 }
 
@@ -182,6 +191,8 @@ function freshOfRecordedActivity(): RecordedActivityState {
     declaredOff: emptyMap<Role, SortedSet<NodeId>>(),
     begun: emptyMap<Role, SortedSet<NodeId>>(),
     isolates: false,
+    presumedEnded: emptyMap<Role, SortedSet<NodeId>>(),
+    unproven: emptyMap<string, SortedSet<NodeId>>(),
     armed: emptySet(),
   }
 }
@@ -198,6 +209,8 @@ function copyOfRecordedActivity(state: RecordedActivityState): Open<RecordedActi
     declaredOff: state.declaredOff,
     begun: state.begun,
     isolates: state.isolates,
+    presumedEnded: state.presumedEnded,
+    unproven: state.unproven,
     armed: state.armed,
   }
 }
@@ -228,91 +241,108 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:79 */
+/** spec/cluster/models/evidence.mu:93 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
-  state.limits = x.wrote(7, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(8, valueAt(state.limits, node, '81:15'))
-  state.isolates = x.wrote(9, state.isolates || transition.work.options.unfencing)
-  state.fences = x.wrote(10, transition.work.options.startupFencing)
-  if (x.asked(11, !state.fences)) {
+  state.limits = x.wrote(10, put(state.limits, node, limitsIn(transition.work)))
+  state.latest = x.wrote(11, valueAt(state.limits, node, '95:15'))
+  state.isolates = x.wrote(12, state.isolates || transition.work.options.unfencing)
+  state.fences = x.wrote(13, transition.work.options.startupFencing)
+  if (x.asked(14, !state.fences)) {
     clearAll(x, state.crashed)
   }
-  state.crashed = x.wrote(12, emptySet<NodeId>())
+  state.crashed = x.wrote(15, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/evidence.mu:87 */
+/** spec/cluster/models/evidence.mu:101 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
-  if (!x.asked(13, ending.status === statusDone && job.task !== taskNotify)) return x.refuse(13)
+  if (!x.asked(16, ending.status === statusDone && job.task !== taskNotify)) return x.refuse(16)
   const started2 = Role$({ resource: job.name, promoted: false })
   const primary = alter(started2, { promoted: true })
   const role = job.task === taskPromote || ending.code === exitPromoted ? primary : started2
-  state.declaredOff = x.wrote(14, deactivated(state.declaredOff, setOf<Role>([started2, primary]), node))
-  if (x.asked(15, ending.code === exitNotRunning || job.task === taskStop && ending.code === exitOk)) {
-    state.active = x.wrote(16, deactivated(state.active, setOf<Role>([started2, primary]), node))
-    state.begun = x.wrote(17, deactivated(state.begun, setOf<Role>([started2, primary]), node))
-  } else if (x.asked(18, among<number>(ending.code, exitOk, exitPromoted))) {
-    state.active = x.wrote(19, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
+  state.declaredOff = x.wrote(17, deactivated(state.declaredOff, setOf<Role>([started2, primary]), node))
+  state.presumedEnded = x.wrote(18, deactivated(state.presumedEnded, setOf<Role>([started2, primary]), node))
+  if (x.asked(19, ending.code === exitNotRunning || job.task === taskStop && ending.code === exitOk)) {
+    state.active = x.wrote(20, deactivated(state.active, setOf<Role>([started2, primary]), node))
+    state.begun = x.wrote(21, deactivated(state.begun, setOf<Role>([started2, primary]), node))
+  } else if (x.asked(22, among<number>(ending.code, exitOk, exitPromoted))) {
+    state.active = x.wrote(23, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
-    if (!x.asked(20, among<string>(job.task, taskStart, taskPromote) && has(keysOf(most), role))) return x.refuse(20)
-    state.begun = x.wrote(21, activated(state.begun, role, node))
-    x.assert(22, 'once', withinLimit(counted(x, role), role, valueAt(most, role, '103:53')))
+    if (!x.asked(24, among<string>(job.task, taskStart, taskPromote) && has(keysOf(most), role))) return x.refuse(24)
+    state.begun = x.wrote(25, activated(state.begun, role, node))
+    x.assert(26, 'once', withinLimit(counted(x, role), role, valueAt(most, role, '118:53')))
+    if (x.asked(
+      27,
+      size(union(placesOf(counted(x, role), role), placesOf(state.presumedEnded, role))) >
+        valueAt(most, role, '119:80') &&
+        has(state.presumedEnded, role),
+    )) {
+      const key = job.name
+      state.unproven = x.wrote(
+        28,
+        put(
+          state.unproven,
+          key,
+          union(get(state.unproven, job.name) ?? emptySet<NodeId>(), valueAt(state.presumedEnded, role, '120:65')),
+        ),
+      )
+    }
   }
 }
 
 /**
  * An agent's metadata may make a device a fabric device, whatever the CIB says. Such a device is never told to reboot.
- * (spec/cluster/models/evidence.mu:107)
+ * (spec/cluster/models/evidence.mu:125)
  */
 function onShoot(x: RecordedActivityWork, { action }: Shoot, node: NodeId): void {
   const { state } = x
-  if (x.asked(23, among<string>(action, 'off', 'on'))) {
-    state.isolates = x.wrote(24, true)
+  if (x.asked(29, among<string>(action, 'off', 'on'))) {
+    state.isolates = x.wrote(30, true)
   }
 }
 
-/** spec/cluster/models/evidence.mu:110 */
+/** spec/cluster/models/evidence.mu:128 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
   node: NodeId,
 ): void {
-  if (x.asked(25, done2 && action !== 'on')) {
+  if (x.asked(31, done2 && action !== 'on')) {
     clear(x, target)
   }
 }
 
-/** spec/cluster/models/evidence.mu:113 */
+/** spec/cluster/models/evidence.mu:131 */
 function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announced, node: NodeId): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Fenced') {
       const { node: target, done: done2 } = msg
-      if (x.asked(26, done2)) {
+      if (x.asked(32, done2)) {
         fenced(x, target, from2)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job } = msg
-      if (x.asked(27, has(state.unrecorded, from2))) {
+      if (x.asked(33, has(state.unrecorded, from2))) {
         forget(x, from2, job.name)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite } = msg
-      if (x.asked(28, has(state.unrecorded, satellite))) {
+      if (x.asked(34, has(state.unrecorded, satellite))) {
         clear(x, satellite)
         break matched
       }
     }
     if (msg.kind === 'Brings') {
-      if (x.asked(29, has(state.unrecorded, from2))) {
-        clearAll(x, state.unrecorded)
+      if (x.asked(35, has(state.unrecorded, from2))) {
+        presumeEnded(x)
         break matched
       }
     }
@@ -323,22 +353,22 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   }
 }
 
-/** spec/cluster/models/evidence.mu:130 */
+/** spec/cluster/models/evidence.mu:149 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   const { state } = x
-  if (!x.asked(30, order.kind === 'ConfirmFenced')) return x.refuse(30) // the input does not report a fenced node
+  if (!x.asked(36, order.kind === 'ConfirmFenced')) return x.refuse(36) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node: target } = order
     for (const role of pairs(state.active).filter(
       ([r, nodes]) => has(nodes, target) && !has(state.unrecorded, target)
     ).map(([r, nodes]) => r)) {
-      state.declaredOff = x.wrote(31, activated(state.declaredOff, role, target))
+      state.declaredOff = x.wrote(37, activated(state.declaredOff, role, target))
     }
     clear(x, target)
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:139 */
+/** spec/cluster/models/evidence.mu:158 */
 function onConfirmationDecided(
   x: RecordedActivityWork,
   { confirmation, instances }: ConfirmationDecided,
@@ -347,86 +377,86 @@ function onConfirmationDecided(
   const { state } = x
   const names = setOf<string>(instances.items.map(i => i.name))
   const ended = only(keysOf(state.active), r => has(names, r.resource) && (r.promoted || confirmation.role === stopped))
-  state.active = x.wrote(32, deactivated(state.active, ended, confirmation.node))
+  state.active = x.wrote(38, deactivated(state.active, ended, confirmation.node))
 }
 
-/** spec/cluster/models/evidence.mu:144 */
+/** spec/cluster/models/evidence.mu:163 */
 function onRegular(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   for (const role of pairs(state.declaredOff).filter(
     ([r, nodes]) => has(nodes, node) && has(keysOf(state.latest), r)
   ).map(([r, nodes]) => r)) {
     x.assert(
-      33,
+      39,
       'reallyOff',
-      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '149:76')),
+      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '168:76')),
     )
   }
 }
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:155)
+ * (spec/cluster/models/evidence.mu:174)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(34, !state.fences)) {
+  if (x.asked(40, !state.fences)) {
     clear(x, node)
   }
-  if (x.asked(35, size(state.limits) === 0)) {
-    state.crashed = x.wrote(36, union(state.crashed, setOf<NodeId>([node])))
+  if (x.asked(41, size(state.limits) === 0)) {
+    state.crashed = x.wrote(42, union(state.crashed, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster/models/evidence.mu:159 */
+/** spec/cluster/models/evidence.mu:178 */
 function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
-  state.unrecorded = x.wrote(37, union(state.unrecorded, setOf<NodeId>([node])))
-  state.limits = x.wrote(38, dropKeys(state.limits, setOf<NodeId>([node])))
+  state.unrecorded = x.wrote(43, union(state.unrecorded, setOf<NodeId>([node])))
+  state.limits = x.wrote(44, dropKeys(state.limits, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:164 */
+/** spec/cluster/models/evidence.mu:183 */
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
-  if (x.asked(39, has(state.unrecorded, node))) {
+  if (x.asked(45, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:168 */
+/** spec/cluster/models/evidence.mu:187 */
 function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(40, has(state.unrecorded, node))) {
+  if (x.asked(46, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:171 */
+/** spec/cluster/models/evidence.mu:190 */
 function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
   recordedAgain(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:172 */
+/** spec/cluster/models/evidence.mu:191 */
 function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
   const { state } = x
   recordedAgain(x, node)
-  state.latest = x.wrote(41, emptyMap<Role, number>())
-  if (!x.asked(42, replica.cluster.cib.quorate)) return x.refuse(42) // the node may have been fenced by isolation
+  state.latest = x.wrote(47, emptyMap<Role, number>())
+  if (!x.asked(48, replica.cluster.cib.quorate)) return x.refuse(48) // the node may have been fenced by isolation
   for (const h of own.histories.items) {
     const last2 = lastAction(h.outcomes)
     matched: {
       if (last2 !== null) {
         if (x.asked(
-          43,
+          49,
           among<string>(last2.task, taskStart, taskPromote, taskDemote, taskMonitor) &&
             h.outcomes.items.every(
               o => o.status === statusDone && among<number>(o.code, exitOk, exitPromoted) && !o.latest
             ),
         )) {
           state.active = x.wrote(
-            44,
+            50,
             activated(
               state.active,
               Role$({ resource: h.name, promoted: last2.task === taskPromote || last2.code === exitPromoted }),
@@ -443,52 +473,76 @@ function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedC
   }
 }
 
-/** spec/cluster/models/evidence.mu:64 */
+/** spec/cluster/models/evidence.mu:68 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
-  state.begun = x.wrote(1, deactivated(state.begun, keysOf(state.begun), node))
+  state.presumedEnded = x.wrote(0, deactivated(state.presumedEnded, keysOf(state.presumedEnded), node))
+  state.active = x.wrote(1, deactivated(state.active, keysOf(state.active), node))
+  state.begun = x.wrote(2, deactivated(state.begun, keysOf(state.begun), node))
 }
 
-/** spec/cluster/models/evidence.mu:70 */
+/** spec/cluster/models/evidence.mu:75 */
 function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
   for (const node of nodes.items) {
     clear(x, node)
   }
 }
 
+/** spec/cluster/models/evidence.mu:78 */
+function presumeEnded(x: RecordedActivityWork): void {
+  const { state } = x
+  const before2 = mapOf<Role, SortedSet<NodeId>>(
+    union(keysOf(state.presumedEnded), keysOf(state.active)).items.map(
+      r => [r, union(placesOf(state.presumedEnded, r), placesOf(state.active, r))] as const
+    ),
+  )
+  clearAll(x, state.unrecorded)
+  state.presumedEnded = x.wrote(
+    3,
+    mapOf<Role, SortedSet<NodeId>>(
+      pairs(before2).filter(([r2, nodes]) => !subset(nodes, placesOf(state.active, r2))).map(
+        ([r2, nodes]) => [r2, without(nodes, placesOf(state.active, r2))] as const
+      ),
+    ),
+  )
+}
+
 /**
  * The node may know of stops and fencings that no recorded member has delivered.
- * (spec/cluster/models/evidence.mu:74)
+ * (spec/cluster/models/evidence.mu:88)
  */
 function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  clearAll(x, state.unrecorded)
-  state.unrecorded = x.wrote(2, without(state.unrecorded, setOf<NodeId>([node])))
+  presumeEnded(x)
+  state.unrecorded = x.wrote(4, without(state.unrecorded, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:123 */
+/** spec/cluster/models/evidence.mu:141 */
 function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId): void {
   const { state } = x
   clear(x, target)
-  if (x.asked(3, has(state.unrecorded, fencer))) {
-    state.isolates = x.wrote(4, true)
+  if (x.asked(5, has(state.unrecorded, fencer))) {
+    state.isolates = x.wrote(6, true)
   }
 }
 
-/** spec/cluster/models/evidence.mu:127 */
+/** spec/cluster/models/evidence.mu:145 */
 function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   const { state } = x
-  state.active = x.wrote(5, deactivated(state.active, only(keysOf(state.active), r => r.resource === resource), node))
+  state.presumedEnded = x.wrote(
+    7,
+    deactivated(state.presumedEnded, only(keysOf(state.presumedEnded), r => r.resource === resource), node),
+  )
+  state.active = x.wrote(8, deactivated(state.active, only(keysOf(state.active), r2 => r2.resource === resource), node))
 }
 
-/** spec/cluster/models/evidence.mu:151 */
+/** spec/cluster/models/evidence.mu:170 */
 function believeOff(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  state.declaredOff = x.wrote(6, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
+  state.declaredOff = x.wrote(9, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
 }
 
-/** spec/cluster/models/evidence.mu:68 */
+/** spec/cluster/models/evidence.mu:73 */
 function counted({ state }: RecordedActivityReading, role: Role): SortedMap<Role, SortedSet<NodeId>> {
   return state.isolates
     ? mapOf<Role, SortedSet<NodeId>>([[role, intersect(placesOf(state.active, role), placesOf(state.begun, role))]])
@@ -502,51 +556,57 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 65, column: 5, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 66, column: 5, text: 'begun := deactivated(begun, keys(begun), node)', field: 'begun' },
-  /* 2 */ { kind: 'assign', file, line: 76, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
-  /* 3 */ { kind: 'if', file, line: 125, column: 8, text: 'fencer in unrecorded' },
-  /* 4 */ { kind: 'assign', file, line: 125, column: 31, text: 'isolates := true', field: 'isolates' },
-  /* 5 */ { kind: 'assign', file, line: 128, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
-  /* 6 */ { kind: 'assign', file, line: 152, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
-  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 8 */ { kind: 'assign', file, line: 81, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 9 */ { kind: 'assign', file, line: 82, column: 5, text: 'isolates := isolates or transition.work.options.unfencing', field: 'isolates' },
-  /* 10 */ { kind: 'assign', file, line: 83, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 11 */ { kind: 'if', file, line: 84, column: 8, text: 'not fences' },
-  /* 12 */ { kind: 'assign', file, line: 85, column: 5, text: 'crashed := {}', field: 'crashed' },
-  /* 13 */ { kind: 'when', file, line: 88, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
-  /* 14 */ { kind: 'assign', file, line: 93, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
-  /* 15 */ { kind: 'if', file, line: 94, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
-  /* 16 */ { kind: 'assign', file, line: 95, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 17 */ { kind: 'assign', file, line: 96, column: 7, text: 'begun := deactivated(begun, { started, primary }, node)', field: 'begun' },
-  /* 18 */ { kind: 'if', file, line: 97, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
-  /* 19 */ { kind: 'assign', file, line: 98, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 20 */ { kind: 'when', file, line: 100, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 21 */ { kind: 'assign', file, line: 102, column: 7, text: 'begun := activated(begun, role, node)', field: 'begun' },
-  /* 22 */ { kind: 'assert', file, line: 103, column: 20, text: 'withinLimit(counted(role), role, most[role])' },
-  /* 23 */ { kind: 'if', file, line: 108, column: 8, text: 'action in { "off", "on" }' },
-  /* 24 */ { kind: 'assign', file, line: 108, column: 36, text: 'isolates := true', field: 'isolates' },
-  /* 25 */ { kind: 'if', file, line: 111, column: 8, text: 'done and action != "on"' },
-  /* 26 */ { kind: 'where', file, line: 116, column: 37, text: 'done' },
-  /* 27 */ { kind: 'where', file, line: 117, column: 37, text: 'from in unrecorded' },
-  /* 28 */ { kind: 'where', file, line: 118, column: 44, text: 'satellite in unrecorded' },
-  /* 29 */ { kind: 'where', file, line: 119, column: 31, text: 'from in unrecorded' },
-  /* 30 */ { kind: 'when', file, line: 131, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 31 */ { kind: 'assign', file, line: 136, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
-  /* 32 */ { kind: 'assign', file, line: 142, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
-  /* 33 */ { kind: 'assert', file, line: 149, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
-  /* 34 */ { kind: 'if', file, line: 156, column: 8, text: 'not fences' },
-  /* 35 */ { kind: 'if', file, line: 157, column: 8, text: 'limits == {}' },
-  /* 36 */ { kind: 'assign', file, line: 157, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
-  /* 37 */ { kind: 'assign', file, line: 161, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
-  /* 38 */ { kind: 'assign', file, line: 162, column: 5, text: 'limits := limits - { node }', field: 'limits' },
-  /* 39 */ { kind: 'if', file, line: 166, column: 8, text: 'node in unrecorded' },
-  /* 40 */ { kind: 'if', file, line: 169, column: 8, text: 'node in unrecorded' },
-  /* 41 */ { kind: 'assign', file, line: 174, column: 5, text: 'latest := {}', field: 'latest' },
-  /* 42 */ { kind: 'when', file, line: 175, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
-  /* 43 */ { kind: 'where', file, line: 178, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
-  /* 44 */ { kind: 'assign', file, line: 181, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
+  /* 0 */ { kind: 'assign', file, line: 69, column: 5, text: 'presumedEnded := deactivated(presumedEnded, keys(presumedEnded), node)', field: 'presumedEnded' },
+  /* 1 */ { kind: 'assign', file, line: 70, column: 5, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 2 */ { kind: 'assign', file, line: 71, column: 5, text: 'begun := deactivated(begun, keys(begun), node)', field: 'begun' },
+  /* 3 */ { kind: 'assign', file, line: 81, column: 5, text: 'presumedEnded := { r: nodes - placesOf(active, r) for r, nodes in before where not nodes subset placesOf(active, r) }', field: 'presumedEnded' },
+  /* 4 */ { kind: 'assign', file, line: 90, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
+  /* 5 */ { kind: 'if', file, line: 143, column: 8, text: 'fencer in unrecorded' },
+  /* 6 */ { kind: 'assign', file, line: 143, column: 31, text: 'isolates := true', field: 'isolates' },
+  /* 7 */ { kind: 'assign', file, line: 146, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { r for r in keys(presumedEnded) where r.resource == resource }, node)', field: 'presumedEnded' },
+  /* 8 */ { kind: 'assign', file, line: 147, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
+  /* 9 */ { kind: 'assign', file, line: 171, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
+  /* 10 */ { kind: 'assign', file, line: 94, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 11 */ { kind: 'assign', file, line: 95, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 12 */ { kind: 'assign', file, line: 96, column: 5, text: 'isolates := isolates or transition.work.options.unfencing', field: 'isolates' },
+  /* 13 */ { kind: 'assign', file, line: 97, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 14 */ { kind: 'if', file, line: 98, column: 8, text: 'not fences' },
+  /* 15 */ { kind: 'assign', file, line: 99, column: 5, text: 'crashed := {}', field: 'crashed' },
+  /* 16 */ { kind: 'when', file, line: 102, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
+  /* 17 */ { kind: 'assign', file, line: 107, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
+  /* 18 */ { kind: 'assign', file, line: 108, column: 5, text: 'presumedEnded := deactivated(presumedEnded, { started, primary }, node)', field: 'presumedEnded' },
+  /* 19 */ { kind: 'if', file, line: 109, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
+  /* 20 */ { kind: 'assign', file, line: 110, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 21 */ { kind: 'assign', file, line: 111, column: 7, text: 'begun := deactivated(begun, { started, primary }, node)', field: 'begun' },
+  /* 22 */ { kind: 'if', file, line: 112, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
+  /* 23 */ { kind: 'assign', file, line: 113, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 24 */ { kind: 'when', file, line: 115, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 25 */ { kind: 'assign', file, line: 117, column: 7, text: 'begun := activated(begun, role, node)', field: 'begun' },
+  /* 26 */ { kind: 'assert', file, line: 118, column: 20, text: 'withinLimit(counted(role), role, most[role])' },
+  /* 27 */ { kind: 'if', file, line: 119, column: 10, text: 'size(placesOf(counted(role), role) + placesOf(presumedEnded, role)) > most[role] and role in presumedEnded' },
+  /* 28 */ { kind: 'assign', file, line: 120, column: 9, text: 'unproven[job.name] := (get(unproven, job.name) ?? {}) + presumedEnded[role]', field: 'unproven' },
+  /* 29 */ { kind: 'if', file, line: 126, column: 8, text: 'action in { "off", "on" }' },
+  /* 30 */ { kind: 'assign', file, line: 126, column: 36, text: 'isolates := true', field: 'isolates' },
+  /* 31 */ { kind: 'if', file, line: 129, column: 8, text: 'done and action != "on"' },
+  /* 32 */ { kind: 'where', file, line: 134, column: 37, text: 'done' },
+  /* 33 */ { kind: 'where', file, line: 135, column: 37, text: 'from in unrecorded' },
+  /* 34 */ { kind: 'where', file, line: 136, column: 44, text: 'satellite in unrecorded' },
+  /* 35 */ { kind: 'where', file, line: 137, column: 31, text: 'from in unrecorded' },
+  /* 36 */ { kind: 'when', file, line: 150, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 37 */ { kind: 'assign', file, line: 155, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
+  /* 38 */ { kind: 'assign', file, line: 161, column: 5, text: 'active := deactivated(active, ended, confirmation.node)', field: 'active' },
+  /* 39 */ { kind: 'assert', file, line: 168, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
+  /* 40 */ { kind: 'if', file, line: 175, column: 8, text: 'not fences' },
+  /* 41 */ { kind: 'if', file, line: 176, column: 8, text: 'limits == {}' },
+  /* 42 */ { kind: 'assign', file, line: 176, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
+  /* 43 */ { kind: 'assign', file, line: 180, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
+  /* 44 */ { kind: 'assign', file, line: 181, column: 5, text: 'limits := limits - { node }', field: 'limits' },
+  /* 45 */ { kind: 'if', file, line: 185, column: 8, text: 'node in unrecorded' },
+  /* 46 */ { kind: 'if', file, line: 188, column: 8, text: 'node in unrecorded' },
+  /* 47 */ { kind: 'assign', file, line: 193, column: 5, text: 'latest := {}', field: 'latest' },
+  /* 48 */ { kind: 'when', file, line: 194, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
+  /* 49 */ { kind: 'where', file, line: 197, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
+  /* 50 */ { kind: 'assign', file, line: 200, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -576,6 +636,16 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
       durable: false,
     },
     { name: 'isolates', shape: { kind: 'bool' }, durable: false },
+    {
+      name: 'presumedEnded',
+      shape: { kind: 'map', key: RoleShape, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    {
+      name: 'unproven',
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
   ],
   fresh: freshOfRecordedActivity,
   react: reactOfRecordedActivity,
@@ -590,7 +660,7 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: '7cd40ff07be6e5dc21d8e0769733754df9d3c69d25f7201cead89abf01d1c219',
+  hash: '936c819a9c201e218eaee72cc44e8aa4eed483b07386706c5b596901c95ba74f',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -676,13 +746,13 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:201 */
+/** spec/cluster/models/evidence.mu:220 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(3, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:204 */
+/** spec/cluster/models/evidence.mu:223 */
 function onShootOfRecordedFencing(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(4, action === 'off')) {
@@ -693,7 +763,7 @@ function onShootOfRecordedFencing(x: RecordedFencingWork, { node: target, action
   }
 }
 
-/** spec/cluster/models/evidence.mu:210 */
+/** spec/cluster/models/evidence.mu:229 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -707,19 +777,19 @@ function onFencingOverOfRecordedFencing(
   state.switchedOff = x.wrote(11, without(state.switchedOff, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:215 */
+/** spec/cluster/models/evidence.mu:234 */
 function onFirstCibOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:216 */
+/** spec/cluster/models/evidence.mu:235 */
 function onRemoteStartedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
 /**
  * It may have restarted. Only the next plan shows how the cluster fences.
- * (spec/cluster/models/evidence.mu:218)
+ * (spec/cluster/models/evidence.mu:237)
  */
 function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
@@ -727,17 +797,17 @@ function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): vo
   state.isolates = x.wrote(12, true)
 }
 
-/** spec/cluster/models/evidence.mu:227 */
+/** spec/cluster/models/evidence.mu:246 */
 function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     13,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '228:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '247:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:230 */
+/** spec/cluster/models/evidence.mu:249 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -747,13 +817,13 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/cluster/models/evidence.mu:233 */
+/** spec/cluster/models/evidence.mu:252 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(15, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:222 */
+/** spec/cluster/models/evidence.mu:241 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -768,22 +838,22 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 223, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 224, column: 5, text: 'switchedOff := switchedOff - { node }', field: 'switchedOff' },
-  /* 2 */ { kind: 'assign', file, line: 225, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 202, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 4 */ { kind: 'if', file, line: 205, column: 8, text: 'action == "off"' },
-  /* 5 */ { kind: 'assign', file, line: 205, column: 26, text: 'switchedOff := switchedOff + { target }', field: 'switchedOff' },
-  /* 6 */ { kind: 'if', file, line: 206, column: 8, text: 'action == "reboot" or action == "on" and target in switchedOff' },
-  /* 7 */ { kind: 'assign', file, line: 207, column: 7, text: 'targets := targets + { target }', field: 'targets' },
-  /* 8 */ { kind: 'if', file, line: 211, column: 8, text: 'done and target in targets and not isolates' },
-  /* 9 */ { kind: 'assign', file, line: 211, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 10 */ { kind: 'assign', file, line: 212, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 11 */ { kind: 'assign', file, line: 213, column: 5, text: 'switchedOff := switchedOff - { target }', field: 'switchedOff' },
-  /* 12 */ { kind: 'assign', file, line: 220, column: 5, text: 'isolates := true', field: 'isolates' },
-  /* 13 */ { kind: 'assert', file, line: 228, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 14 */ { kind: 'assert', file, line: 231, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
-  /* 15 */ { kind: 'assert', file, line: 233, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 242, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 243, column: 5, text: 'switchedOff := switchedOff - { node }', field: 'switchedOff' },
+  /* 2 */ { kind: 'assign', file, line: 244, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 221, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 4 */ { kind: 'if', file, line: 224, column: 8, text: 'action == "off"' },
+  /* 5 */ { kind: 'assign', file, line: 224, column: 26, text: 'switchedOff := switchedOff + { target }', field: 'switchedOff' },
+  /* 6 */ { kind: 'if', file, line: 225, column: 8, text: 'action == "reboot" or action == "on" and target in switchedOff' },
+  /* 7 */ { kind: 'assign', file, line: 226, column: 7, text: 'targets := targets + { target }', field: 'targets' },
+  /* 8 */ { kind: 'if', file, line: 230, column: 8, text: 'done and target in targets and not isolates' },
+  /* 9 */ { kind: 'assign', file, line: 230, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 10 */ { kind: 'assign', file, line: 231, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 11 */ { kind: 'assign', file, line: 232, column: 5, text: 'switchedOff := switchedOff - { target }', field: 'switchedOff' },
+  /* 12 */ { kind: 'assign', file, line: 239, column: 5, text: 'isolates := true', field: 'isolates' },
+  /* 13 */ { kind: 'assert', file, line: 247, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 14 */ { kind: 'assert', file, line: 250, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
+  /* 15 */ { kind: 'assert', file, line: 252, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -800,13 +870,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:192)
+ * (spec/cluster/models/evidence.mu:211)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: '0be4cb490b1976a640d1c45863401d95ed5d1a9fb274d2b711a7979e0b8cafae',
+  hash: '4d9ef6e91dc283b944082e43efd243a606a281603fad660f1d6efd91441b0fb1',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

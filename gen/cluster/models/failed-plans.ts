@@ -214,7 +214,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: '166e71c54b73d6cfed493f587d068dadb0f996726f2349007715a98767098972',
+  hash: '180a945ab38960182800412dca7288a03f8267ee285f566f01239351f256dd3a',
   config: settings.fields,
   phases: [],
   state: rules.state,

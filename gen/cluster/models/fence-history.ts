@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '96a0ba94754d9260cb8f2d0fcf737c113b59bc473f4a0e3f0695cf5611430026',
+  hash: '15083080d6c0e6d4b5fc6d39103295bc18727c91438b9b060e98f068c0844a29',
   config: settings.fields,
   phases: [],
   state: rules.state,

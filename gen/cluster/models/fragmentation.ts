@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'c61915caebce684beaef315f714b74d32efb7452c2697ae2c1177ebfe6a5e711',
+  hash: '8aca7db5567fd9aff05205335a93a2a321fa106db5c84ec8d5a7b6019abd4991',
   config: settings.fields,
   phases: [],
   state: rules.state,

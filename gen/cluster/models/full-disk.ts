@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '4f0015a5ed111e989f07c94f565da8d03e7453db7aa57b17e9886f849af5c6c1',
+  hash: '56dd4a381ffb3d7e3ff490a40a039386caff61d0de7cff31be8b4fe3561b0cf0',
   config: settings.fields,
   phases: [],
   state: rules.state,

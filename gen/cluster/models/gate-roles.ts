@@ -550,7 +550,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'ba129bd925fe9c6b6dce0770a08bb02dc918f6444cc1dc36861fdfda16ae8f96',
+  hash: 'df218c9e16bdebc42943cb55709fad1713c2f0e5a5b64f197c6089cc8c3c4216',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -858,7 +858,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'd4cb9a7ff4fdfda0fd185b7aab6ee3f3e43bb1708840ad73d7457262bbfbd16f',
+  hash: 'ebe074a0a4df51af89b9b1fdf85f6b5f80027173881d4f4a4ebeb1b6a86b4018',
   config: settings.fields,
   phases: [],
   state: rules.state,

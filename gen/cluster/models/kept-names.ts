@@ -104,7 +104,7 @@ export const StoredNames: Machine<StoredNamesConfig, StoredNamesState> = {
   kind: 'monitor',
   name: 'StoredNames',
   module: 'cluster/models/kept-names',
-  hash: '1192ae63d3ef2d17424facdf216594f0ffa6656220d6fe66d85eeb92bec58b1e',
+  hash: '42955dedfa334ea08af09795110a35673633f122b044bac3a7315f85f3f3739e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '0a68c23f09fc5075c3da61a13b14409af8def1df0b7c818bd3aa7ae2dfe3a885',
+  hash: '25c6e6aea22e5a8ea519729bcceda2c7def6c0e8ad0ce212a8bc1ad128358312',
   config: settings.fields,
   phases: [],
   state: rules.state,

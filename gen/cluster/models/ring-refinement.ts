@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'ca2ed76cf8539d40706ad0e17b31610f5a79e07eba230db9332fd6f6a0273bb1',
+  hash: '9852f770f593c382701294dc56c422a0d1b9a554949da86192e953b006512f94',
   config: settings.fields,
   phases: [],
   state: rules.state,

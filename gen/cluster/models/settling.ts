@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '57e0fee54c5c8cc0c09ddd533d817200d1def995075c0946f29b797f6cf425b6',
+  hash: '054a2b32e8b6e9583bdfdafa4e728452980361a973a8e5a1cff993aebcdb9e1f',
   config: settings.fields,
   phases: [],
   state: rules.state,

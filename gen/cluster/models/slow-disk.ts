@@ -251,7 +251,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: '4d4d615eeeea0f3043b49e30e7bc284e6dac91ee6fc55d6a98fae75261e44dc5',
+  hash: '4cd1fe376799add13fd8749504d8dfec58b1915e815298498894f934c0d9e0ef',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -157,7 +157,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'c6ee3ee9859b960748667847a156512f40b8332050cbe6c1ec2a641a7ccae57c',
+  hash: '1f0e0b3d5742054e3fa9d33cd8fed6f6353f0d499272d0fed45fc19445c0d328',
   config: settings.fields,
   phases: [],
   state: rules.state,

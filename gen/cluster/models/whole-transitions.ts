@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: 'ada4b5226cd60e1ba6dfe388fd85f466c1112eda6032043cb29a5b43201d43de',
+  hash: '50b90a766c729d14ec4274b7025ed19f6efdaa69c99f62283d5149593a8ce25f',
   config: settings.fields,
   phases: [],
   state: rules.state,

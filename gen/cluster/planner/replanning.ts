@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/cluster/planner/replanning.mu. Do not edit.
 
-import { append } from '../../../src/core/ops.ts'
+import { append, size } from '../../../src/core/ops.ts'
 import type { EnumShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, maker, same } from '../../../src/core/value.ts'
 import { isMonitorEntry } from '../../cluster/history-entries.ts'
@@ -17,7 +17,8 @@ import {
   withoutHistory,
 } from '../../cluster/outcomes.ts'
 import { type Deed, type Step, taskOf } from '../../cluster/steps.ts'
-import { gateProtocol } from '../../cluster/versions.ts'
+import { gateProtocol, repeatedProbeProtocol } from '../../cluster/versions.ts'
+import type { Outcome } from '../../policy/cib.ts'
 import { taskDemote, taskMigrateFrom, taskNotify } from '../../policy/ocf.ts'
 
 /**
@@ -121,8 +122,18 @@ export function replansAtResult(
 }
 
 /**
+ * For a result that has dropped the history (see `provesNothing`). The gate takes the resource for unprobed on that node, and would
+ * refuse the starts of this plan. (spec/cluster/planner/replanning.mu:62)
+ */
+export function replansAtDroppedHistory(job: Job, history: Own, protocol: number): List<Replan> {
+  return protocol >= repeatedProbeProtocol && isProbe(job) && size(outcomesOf(history, job)) === 0
+    ? List.of<Replan>(ReplanAtOnce$({ kind: 'ReplanAtOnce', reason: 'a probe with old parameters has proved nothing' }))
+    : List.of<Replan>()
+}
+
+/**
  * For an action that the gate refuses. Without other steps, the next plan would be the same.
- * (spec/cluster/planner/replanning.mu:61)
+ * (spec/cluster/planner/replanning.mu:68)
  */
 export function replansAtRefusal(left: SortedMap<number, Step>): List<Replan> {
   return left.values.some(s => !same(s.deed, Passes$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '165e0083a0781cc16454a64bc737fc50996786502426d4ade03c1195a7d05062',
+  hash: 'a20c0e9b3624640653d37bfa5c78ffd10ae64b003d7b94c07c5b43054cb37f74',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '369878590a6e919bb5944ec8fd274b4b93c3f0724c20660b93a35af8a9019e07',
+  hash: '38a7ff21d37c2fc785ac85a304d1cb9ce3e99d382443c14fa2ed41a946029271',
   config: settings.fields,
   phases: [],
   state: rules.state,

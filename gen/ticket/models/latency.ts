@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '510629de7753e9c83efb71fc9771877780cf51574d3f953f57c1fab6c5d4e805',
+  hash: '678c76dac94d80d03becc43060e69a50fb9ceb1e013ec21935e08d694391d1e3',
   config: settings.fields,
   phases: [],
   state: rules.state,

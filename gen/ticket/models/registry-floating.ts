@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '8cb4b3fd07b6256599044c381d6d491c03d2ee55f324fc0496dbe77758d3556a',
+  hash: 'aed1e51e68202ee8122541693eb4ebc53fb27b34d86b6079f361b7b2247597dc',
   config: settings.fields,
   phases: [],
   state: rules.state,

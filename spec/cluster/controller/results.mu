@@ -15,7 +15,7 @@ use cluster/migration: Route, concerns, continuations, isReprobe, repeatsFailedP
 use cluster/peers: asFenced
 use cluster/rejoining: isSurvivor, withoutProbeFirst
 use cluster/steps: StepCommand, hostOf, withPredecessors
-use cluster/planner/replanning: replansAtResult
+use cluster/planner/replanning: replansAtDroppedHistory, replansAtResult
 use cluster/versions: rolesProtocol
 use cluster/messages: Announce, FencedAlive, Finished, Drain
 
@@ -52,6 +52,7 @@ part of Controller {
         if job.task == taskPromote and failed(job, ending) { noteFailedPromotion(from, job.name) }
         when not isKnownFailure else "the plan has allowed for this result"
         arrange(replansAtResult(h, job, ending, mine != {}, hostHistory(h), steps, ringProtocol))
+        if mine != {} { arrange(replansAtDroppedHistory(job, hostHistory(h), ringProtocol)) }
       }
     }
   }

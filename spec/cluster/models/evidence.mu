@@ -60,8 +60,13 @@ monitor RecordedActivity {
     /// finds a resource active may be isolated.
     begun: Activity = {}
     isolates: bool = false
+    /// What was active when its node's trace ended, and counts as ended only because unrecorded steps may have stopped or fenced it.
+    presumedEnded: Activity = {}
+    /// The starts that were within their limit only by that presumption, with the nodes concerned. `muster conform` names them.
+    unproven: map<text, set<Node>> = {}
   }
   routine clear(node: Node) {
+    presumedEnded := deactivated(presumedEnded, keys(presumedEnded), node)
     active := deactivated(active, keys(active), node)
     begun := deactivated(begun, keys(begun), node)
   }
@@ -70,9 +75,18 @@ monitor RecordedActivity {
   routine clearAll(nodes: set<Node>) {
     for node in nodes { clear(node) }
   }
+  routine presumeEnded() {
+    let before = { r: placesOf(presumedEnded, r) + placesOf(active, r) for r in keys(presumedEnded) + keys(active) }
+    clearAll(unrecorded)
+    presumedEnded := {
+      r: nodes - placesOf(active, r)
+      for r, nodes in before
+      where not nodes subset placesOf(active, r)
+    }
+  }
   /// The node may know of stops and fencings that no recorded member has delivered.
   routine recordedAgain(node: Node) {
-    clearAll(unrecorded)
+    presumeEnded()
     unrecorded := unrecorded - { node }
   }
 
@@ -91,6 +105,7 @@ monitor RecordedActivity {
     let primary = started with { promoted: true }
     let role = if job.task == taskPromote or ending.code == exitPromoted then primary else started
     declaredOff := deactivated(declaredOff, { started, primary }, node)
+    presumedEnded := deactivated(presumedEnded, { started, primary }, node)
     if ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk {
       active := deactivated(active, { started, primary }, node)
       begun := deactivated(begun, { started, primary }, node)
@@ -101,6 +116,9 @@ monitor RecordedActivity {
         else "the resource was only found active, or has no limit"
       begun := activated(begun, role, node)
       assert once: withinLimit(counted(role), role, most[role])
+      if size(placesOf(counted(role), role) + placesOf(presumedEnded, role)) > most[role] and role in presumedEnded {
+        unproven[job.name] := (get(unproven, job.name) ?? {}) + presumedEnded[role]
+      }
     }
   }
   /// An agent's metadata may make a device a fabric device, whatever the CIB says. Such a device is never told to reboot.
@@ -116,7 +134,7 @@ monitor RecordedActivity {
       Fenced(target, done, _) where done => fenced(target, from)
       OperationResult(job, _) where from in unrecorded => forget(from, job.name)
       RelayedReport(satellite, _, _) where satellite in unrecorded => clear(satellite)
-      StateReport(_, _) where from in unrecorded => clearAll(unrecorded)
+      StateReport(_, _) where from in unrecorded => presumeEnded()
       _ => ignore "the message ends no activity"
     }
   }
@@ -125,6 +143,7 @@ monitor RecordedActivity {
     if fencer in unrecorded { isolates := true }
   }
   routine forget(node: Node, resource: text) {
+    presumedEnded := deactivated(presumedEnded, { r for r in keys(presumedEnded) where r.resource == resource }, node)
     active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)
   }
   on ApplyRequest(order) at node {

@@ -6,7 +6,7 @@ use cluster/migration: stopsOn
 use cluster/outcomes: AgentResult, Job, NodeHistory, failed, historyOf, isMonitorEntry, isProbe, outcomesOf,
   withFailuresCleared, withoutHistory
 use cluster/steps: Step, StepCommand, taskOf
-use cluster/versions: gateProtocol
+use cluster/versions: gateProtocol, repeatedProbeProtocol
 
 type Replan =
   // Aborts the transition.
@@ -56,6 +56,13 @@ fn replansAtResult(
     if job.task == taskMigrateFrom then append(replans, ReplanAfterActions("a migration has replaced a reload"))
     else replans
 }
+
+/// For a result that has dropped the history (see `provesNothing`). The gate takes the resource for unprobed on that node, and would
+/// refuse the starts of this plan.
+fn replansAtDroppedHistory(job: Job, history: NodeHistory, protocol: int): list<Replan> =
+  if protocol >= repeatedProbeProtocol and isProbe(job) and outcomesOf(history, job) == []
+    then [ReplanAtOnce("a probe with old parameters has proved nothing")]
+  else []
 
 /// For an action that the gate refuses. Without other steps, the next plan would be the same.
 fn replansAtRefusal(left: map<int, Step>): list<Replan> =

@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '28f5319e241e1317f2a8e82baf8b732ae75cc7bd869885e8ccdaa61a24afc55a',
+  hash: 'f8e51f66c0901354ed073f60f326b3ac82cf0783c9162bed54987b4bd04cb540',
   config: settings.fields,
   phases: [],
   state: rules.state,
