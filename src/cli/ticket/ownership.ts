@@ -21,8 +21,9 @@ function leaseText({ leader, expires, manual }: TicketStatus): string {
   return `; the lease ends in ${Math.max(0, Math.round((expires - Date.now()) / 1000))} s, unless it is renewed`
 }
 
-function siteText({ granted, standby, managedBy }: SiteTicket): string {
-  const state = `${granted ? 'granted to' : 'not granted to'} this site${standby ? ', on standby' : ''}`
+function siteText({ granted, standby, managedBy, uncertain }: SiteTicket): string {
+  const known = `${granted ? 'granted to' : 'not granted to'} this site${standby ? ', on standby' : ''}`
+  const state = uncertain ? `unknown, because this node has no quorum or is joining a ring (here: ${known})` : known
   return managedBy === 'hand' ? `${state}; by hand, without a lease` : `${state}; its member does not answer`
 }
 

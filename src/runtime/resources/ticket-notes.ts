@@ -15,7 +15,7 @@ export function ticketNotes(cib: Cib, resources: readonly ResourceStatus[]): str
       .filter(one => names.has(one.name) && holders(one).length > 0)
       .map(
         one =>
-          `${one.name} is ${one.unmanaged ? 'unmanaged' : 'blocked'}, so it keeps running without the ticket ${constraint.ticket}. Stop the ticket members of the other sites meanwhile`,
+          `${one.name} is ${one.unmanaged ? 'unmanaged' : 'blocked'}, so it keeps running without the ticket ${constraint.ticket}. Meanwhile, grant it to no other site, and stop their ticket members`,
       )
   })
   return [...new Set(notes)]

@@ -23,7 +23,12 @@ export type SiteTicket = {
   readonly stopped: boolean
   /** `member`: a member manages it, but does not answer. */
   readonly managedBy: 'hand' | 'member'
+  /** The node has no quorum or is joining a ring, so the rest of the site may know better. */
+  readonly uncertain: boolean
 }
+
+const keptRevocation =
+  'This node may have stored the revocation. It then takes effect, with `loss-policy`, when the node meets the others'
 
 const actions: Readonly<Record<string, HandAction>> = {
   grant: 'GrantByHand',
@@ -34,7 +39,7 @@ const actions: Readonly<Record<string, HandAction>> = {
 
 /** The tickets that a constraint names, that are granted, or that a member has managed. */
 export function siteTickets({ controller, leases }: Site): SiteTicket[] {
-  const { replica, vacant } = controller()
+  const { replica, vacant, phase } = controller()
   const { cib } = replica.cluster
   const named = [...dependencies(cib).items, ...unownedIn(cib).items].map(one => one.ticket)
   return [...new Set([...named, ...cib.tickets.keys, ...leases().managedTickets])].sort().map(ticket => ({
@@ -43,6 +48,7 @@ export function siteTickets({ controller, leases }: Site): SiteTicket[] {
     standby: cib.tickets.get(ticket) === true,
     stopped: vacant.get(ticket) === true,
     managedBy: leases().managedTickets.has(ticket) || leases().grants.get(ticket)?.leased ? 'member' : 'hand',
+    uncertain: phase !== 'Acting' || !cib.quorate,
   }))
 }
 
@@ -73,7 +79,8 @@ export async function changeByHand(
     case 'OrderByHand': {
       const { kind, ...fields } = decision.order
       log('ticket', `an operator asks by hand: ${action} ticket ${JSON.stringify(ticket)}`)
-      return order(kind, fields)
+      const result = await order(kind, fields)
+      return 'error' in result && action === 'revoke' ? { error: `${result.error}. ${keptRevocation}` } : result
     }
   }
 }

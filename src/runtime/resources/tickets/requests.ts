@@ -57,6 +57,9 @@ export function ticketRequests(
 
   /** As with a member, the resources stop first, so that `loss-policy` does not apply. */
   async function revokeCleanly(ticket: string): Promise<Json> {
+    // A partition without quorum may not know of the grant. Its revocation would be stored, and apply `loss-policy` after a merge.
+    const current = await order('Barrier', {})
+    if ('error' in current) return { error: `${ticket} was not revoked: ${current.error}` }
     if (ticketAt(ticket)?.granted) {
       const held = await changeByHand(site, context, ticket, 'standby')
       if ('error' in held)
