@@ -16,7 +16,9 @@ export function viewRows(views: ViewStatus): (readonly [string, string])[] {
     ['group with views', shown(group)],
     ['group state', reason === undefined ? phase : `${phase}: ${reason}`],
     ['local process', standingLabels[standing]],
-    ...(view ? [['last local view', `${named(view)}, of ${view.members.join(' ') || 'unknown members'}`] as const] : []),
+    ...(view
+      ? [['last local view', `${named(view)}, of ${view.members.join(' ') || 'unknown members'}`] as const]
+      : []),
     ...dirty.map(line => ['reported by node', line] as const),
     ...(waitsFor.length > 0 ? [['waits for', waitsFor.join(' ')] as const] : []),
     ...adviceOn(views),
