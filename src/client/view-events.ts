@@ -63,11 +63,12 @@ export interface ViewInstalled extends Stamped {
  * - `behind`: a node remembers a later view than the processes with state.
  * - `unfenced`: both nodes could be quorate alone, as with `two_node`, and the absent one is not confirmed as fenced.
  * - `nobody`: the group is empty.
- * - `superseded`: the group continues in another lineage, which does not descend from this process's state. The process keeps its state.
  */
 export interface Blocked extends Stamped {
   readonly event: 'blocked'
-  readonly reason: 'no-quorum' | 'several-dirty' | 'behind' | 'unfenced' | 'nobody' | 'superseded'
+  readonly reason: 'no-quorum' | 'several-dirty' | 'behind' | 'unfenced' | 'nobody'
+  /** With `behind`: the group continues in a lineage that does not descend from this process's state. The process keeps its state. */
+  readonly superseded?: true
 }
 
 /**

@@ -18,6 +18,7 @@ export interface Entry {
   readonly members?: readonly unknown[]
   readonly joined?: readonly number[]
   readonly reason?: string
+  readonly superseded?: true
   readonly node?: number
   readonly body?: string
   readonly remembers?: boolean

@@ -49,7 +49,7 @@ const blocked = (stage: Stage, nodes: readonly number[], reason: string): Promis
   expect(
     `${nodes} are blocked: ${reason}`,
     at(stage, nodes),
-    entry => entry.event === 'blocked' && entry.reason === reason,
+    entry => entry.event === 'blocked' && (entry.superseded ? 'superseded' : entry.reason) === reason,
   )
 
 async function split({ nodes }: Stage, ...sides: readonly (readonly number[])[]): Promise<void> {
@@ -135,7 +135,7 @@ export const scenes: readonly Scene[] = [
       )
       await choose(stage, 2)
       const first = at(stage, [2]).map(({ history }) =>
-        history.slice(history.findLastIndex(one => one.reason === 'superseded')).find(one => one.event === 'view'),
+        history.slice(history.findLastIndex(one => one.superseded)).find(one => one.event === 'view'),
       )
       same(
         'the states that continue',

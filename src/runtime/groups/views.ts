@@ -157,6 +157,8 @@ function membershipOf(event: ViewEvent): Readonly<Record<string, Json>> {
       return { event: 'view', view: viewName(id), members: membersOf(members), joined: [...joined], left: [...left] }
     }
     case 'Blocks':
+      // Released clients match the reasons exhaustively.
+      if (event.reason === 'Superseded') return { event: 'blocked', reason: 'behind', superseded: true }
       return { event: 'blocked', reason: reasons[event.reason] ?? event.reason }
     case 'Evicts': {
       const { id, members } = event.view
