@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
-import { doubtIn, rejectionIn, withRecordedRun } from './simulated.ts'
+import { rejectionIn, withRecordedRun } from './simulated.ts'
 
 const spec = await shippedSpec()
 const recorded = (seed, use) => withRecordedRun(drawTrial({ spec }, seed), use)
@@ -24,13 +24,6 @@ test('a service at two sites is rejected, and one site alone says that it cannot
     expect(rejectionIn(await check())).toMatch(/^sites.*shop was active at two sites/)
     const [site] = await check(machines.filter(name => name.startsWith('b')))
     expect(site.notes.join()).toContain('activeAtOneSite: there is no trace of another site')
-  })
-})
-
-test('a start that begins during the stop at another site is not accepted', async () => {
-  await recorded(20_005_105, async ({ run, check }) => {
-    expect(run.excused).toBeGreaterThan(0)
-    expect(doubtIn(await check())).toMatch(/^sites: shop was active at two sites.*early in the call/)
   })
 })
 

@@ -13,7 +13,19 @@ export function isNumber(type: Type): boolean {
 /** Sorts a set of this type into a sequence, in the canonical order. */
 export function ascending(of: Type, set: Code, module: Module): Code {
   if (isNumber(of)) return apply(module.use('Ascending'), set)
-  return apply(module.use('Sorted'), set, atom(before(of, module)))
+  return apply(module.use('Sorted'), set, atom(of.kind === 'text' ? singleText(module) : before(of, module)))
+}
+
+const singleTexts = new WeakMap<Module, string>()
+
+/** TLC cannot order texts. A set of at most one needs no order, as in a model with one group, and a larger one stops TLC. */
+function singleText(module: Module): string {
+  const known = singleTexts.get(module)
+  if (known !== undefined) return known
+  const name = module.names.claim('Before_single_text')
+  singleTexts.set(module, name)
+  module.write(`${name}(a, b) ==\n  a # b /\\ Assert(FALSE, "a set of several texts has no order in TLC")`)
+  return name
 }
 
 /** The minimum or maximum of a non-empty set. */

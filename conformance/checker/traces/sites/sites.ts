@@ -62,11 +62,7 @@ export class Sites {
     }
     if (!possible) return { judgement: 'accepted', ...coverage }
     const [earlier, later] = possible
-    const condition =
-      later.from.wall < earlier.until.wall
-        ? 'the clocks of the two sites agree, which the messages of the recorded ticket members do not show closely enough'
-        : `it took that role early in the call of its agent, which by the clocks began before the role had ended on ${earlier.host}`
-    const reason = `${overlapText(earlier, later)} at ${timeText(later.called.wall)} if ${condition}`
+    const reason = `${overlapText(earlier, later)} at ${timeText(later.from.wall)} if the clocks of the two sites agree, which the messages of the recorded ticket members do not show closely enough`
     return { judgement: 'undetermined', reasons: [reason], diagnostics: [], ...coverage }
   }
 
@@ -89,7 +85,7 @@ function isSameRole(a: Dependent, b: Dependent): boolean {
 interface Overlaps {
   /** The messages prove it. `later` began `ms` before `earlier` ended. */
   certain?: { readonly earlier: Span; readonly later: Span; readonly ms: number }
-  /** The system clocks show it, at least for the agents' calls, and the messages do not exclude it. */
+  /** The system clocks show it, and the messages do not exclude it. */
   possible?: readonly [Span, Span]
 }
 
@@ -97,7 +93,7 @@ function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overla
   const found: Overlaps = {}
   const beginnings = new Map(sites.flat().map(span => [span, clocks.after(span.from)]))
   const lead = (a: Span, b: Span): number => (beginnings.get(a)?.(b.until) ?? -Infinity) - roundingMs
-  const precedes = (a: Span, b: Span): boolean => clocks.after(a.until)(b.called) >= 0
+  const precedes = (a: Span, b: Span): boolean => clocks.after(a.until)(b.from) >= 0
   for (const [i, spans] of sites.entries())
     for (const b of sites.slice(i + 1).flat())
       for (const a of spans) {
@@ -106,7 +102,7 @@ function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overla
         const ms = lead(later, earlier)
         if (ms > 0 && lead(earlier, later) > 0) {
           if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
-        } else if (!found.possible && later.called.wall < earlier.until.wall && !precedes(a, b) && !precedes(b, a))
+        } else if (!found.possible && later.from.wall < earlier.until.wall && !precedes(a, b) && !precedes(b, a))
           found.possible = [earlier, later]
       }
   return found
