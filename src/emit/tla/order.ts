@@ -90,7 +90,7 @@ function fieldByField(
 ): string {
   const accessors = fields.map(field => ({ shape: field.shape, name: module.field(of, field.name) }))
   const text = accessors.reduceRight((rest, { shape, name }) => {
-    const own = `${before(shape, module)}(${a}.${name}, ${b}.${name})`
+    const own = `${shape.kind === 'text' ? singleText(module) : before(shape, module)}(${a}.${name}, ${b}.${name})`
     return rest === '' ? own : `${own} \\/ (${a}.${name} = ${b}.${name} /\\ (${rest}))`
   }, '')
   return text === '' ? 'FALSE' : `(${text})`
