@@ -9,6 +9,8 @@ import type { Scenario } from '../services/scenario.ts'
 import type { Page } from '../viewer/browser.ts'
 import { get } from './expectations.ts'
 
+const origin = 'http://localhost:9664/'
+
 export const chromium = process.env.MUSTER_CHROMIUM ?? '/usr/bin/chromium'
 
 const markup = '<img src=x onerror=document.title=1><b>disk full</b>'
@@ -33,9 +35,10 @@ export const statusPage: Scenario = {
     const script = `#!/bin/sh\nexec nsenter --net=${c.first.file('/proc/1/ns/net')} '${chromium}' "$@"\n`
     c.lab.write('browser', script)
     chmodSync(path.join(c.lab.folder, 'browser'), 0o755)
-    const browser = await (await import('../viewer/browser.ts')).openBrowser(path.join(c.lab.folder, 'browser'))
+    const { openBrowser } = await import('../viewer/browser.ts')
+    const browser = await openBrowser(path.join(c.lab.folder, 'browser'), url => url.startsWith(origin))
     try {
-      await watch(c, await browser.open('http://localhost:9664/', 'light'), satellites)
+      await watch(c, await browser.open(origin, 'light'), satellites)
     } finally {
       await browser.close()
     }

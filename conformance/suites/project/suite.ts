@@ -85,7 +85,7 @@ async function inBrowser(reader: Reader): Promise<void> {
     `<meta http-equiv="Content-Security-Policy" content="script-src 'unsafe-inline' file:">
     <script>said = []; console.log = (...words) => said.push(...words)</script><script src="web.js"></script>`,
   )
-  const browser = await (await import('../viewer/browser.ts')).openBrowser(chromium)
+  const browser = await (await import('../viewer/browser.ts')).openBrowser(chromium, url => url.endsWith('/web.js'))
   try {
     const page = await browser.open(pathToFileURL(path.join(reader.folder, 'web.html')).href, 'dark')
     const output = [...page.errors, await page.evaluate("said.join(' ')")].join('\n')

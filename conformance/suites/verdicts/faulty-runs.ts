@@ -71,7 +71,7 @@ export async function faultyRuns(): Promise<SuiteResult> {
 }
 
 /** A run ends at its first violation. This lets it pass those of other properties, and end some time after that of a guarantee. */
-function guaranteeWatch(): {
+export function guaranteeWatch(): {
   readonly observe: (world: World) => void
   readonly violation: () => Violation | undefined
 } {

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
+import { runSchedule } from '../../../src/simulate/cluster/run.ts'
 import { drawTrial } from '../../../src/simulate/cluster/simulate.ts'
-import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
-import { rejectionIn, withRecordedRun } from './simulated.ts'
+import { mutatedSpec, shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spec.ts'
+import { guaranteeWatch } from './faulty-runs.ts'
+import { doubtIn, rejectionIn, withRecordedRun } from './simulated.ts'
 
 const spec = await shippedSpec()
+const mutantNamed = async name => (await simulatedMutants()).find(one => one.name === name)
 const recorded = (seed, use) => withRecordedRun(drawTrial({ spec }, seed), use)
 
 test('a node with resources has the properties of the ring too, and one alone names the traces that it lacks', async () => {
@@ -27,8 +30,38 @@ test('a service at two sites is rejected, and one site alone says that it cannot
   })
 })
 
+test('an overlap within the uncertainty of the clocks is undetermined, although the system clocks hide it', async () => {
+  await recorded(20_005_105, async ({ run, check }) => {
+    expect(run.excused).toBeGreaterThan(0)
+    expect(doubtIn(await check())).toMatch(/^sites: shop was active at two sites: on a2, and on b1 .* unless/)
+    const sites = (await check(['arbitrator', 'a1', 'a3'])).find(one => one.recording === 'sites')
+    expect([...(sites.reasons ?? []), ...sites.notes].join()).toMatch(/unless it ended|system clocks .* were trusted/)
+  })
+})
+
 test('a probe with old parameters that proves nothing is repeated before the start', async () => {
-  await recorded(20_005_176, async ({ run }) => expect(run.violation).toBeUndefined())
+  const violated = async spec => {
+    const trial = drawTrial({ spec }, 20_005_176)
+    const faults = trial.faults.filter(one => one.kind !== 'plan-throws')
+    return (await runSchedule(trial, faults)).violation?.property
+  }
+  const like = await mutantNamed('TrustsUnseenNodes')
+  const changes = [
+    {
+      from: 'replansAtDroppedHistory(job, hostHistory(h), ringProtocol)',
+      to: 'replansAtDroppedHistory(job, hostHistory(h), 0)',
+    },
+  ]
+  expect(await violated(spec)).toBeUndefined()
+  expect(await violated(await mutatedSpec({ ...like, decl: { ...like.decl, changes } }))).toBe('nothingRefused')
+})
+
+test('a second start is named as not checked if the fencing may lie in a gap of all traces', async () => {
+  const watch = guaranteeWatch()
+  const trial = drawTrial({ spec: await mutatedSpec(await mutantNamed('TrustsUnseenNodes')) }, 30_005_066)
+  const [verdict] = await withRecordedRun({ ...trial, observe: watch.observe }, ({ check }) => check())
+  expect(watch.violation().property).toBe('once')
+  expect(verdict.notes.join('\n')).toContain('whether address had ended on node 2 before it started elsewhere')
 })
 
 test.each([

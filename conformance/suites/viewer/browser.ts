@@ -32,7 +32,11 @@ export type Check = (what: string, found: unknown, wanted: unknown) => void
 const quiet = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking']
 const quieter = ['--disable-component-update', '--disable-sync']
 
-export async function openBrowser(executablePath: string): Promise<{
+/** A page that loads a URL for which `mayLoad` is false has an error. By default it must be complete in itself. */
+export async function openBrowser(
+  executablePath: string,
+  mayLoad: (url: string) => boolean = () => false,
+): Promise<{
   readonly open: (url: string, scheme: 'light' | 'dark') => Promise<Page>
   readonly close: () => Promise<void>
 }> {
@@ -49,7 +53,7 @@ export async function openBrowser(executablePath: string): Promise<{
         if (message.type() === 'error') errors.push(message.text())
       })
       page.on('request', request => {
-        if (request.url() !== url) errors.push(`the page loads ${request.url()}`)
+        if (request.url() !== url && !mayLoad(request.url())) errors.push(`the page loads ${request.url()}`)
       })
       async function pointIn(selector: string, share: number): Promise<[number, number]> {
         const { x = 0, y = 0, width = 0 } = (await page.locator(selector).first().boundingBox()) ?? {}

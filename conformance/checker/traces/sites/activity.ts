@@ -13,6 +13,8 @@ import { type Dependent, dependentsIn } from './dependents.ts'
 /** A time for which the agent's results show a resource in a role on one node. */
 export interface Span extends Dependent {
   readonly host: string
+  /** The beginning of the call that has shown the role first. The resource may have had it since then. */
+  readonly called: Instant
   readonly from: Instant
   until: Instant
   /** The event that shows its beginning. */
@@ -113,7 +115,8 @@ export class Activity {
       else if (!span) {
         const [from, host] = [instantOf(stretch, time), cib.nodes.at(hosts.get(node) ?? Infinity)?.name ?? `${node}`]
         const place = { ...rejectionOf(next, stretch.header.incarnation, { why: '', path: [] }), time: from.wall }
-        const made = { ...dependent, host, from, until: from, place }
+        const called = began === undefined || job.interval > 0 ? from : instantOf(stretch, began)
+        const made = { ...dependent, host, called, from, until: from, place }
         open.set(role, made)
         if (this.spans.push(made) > maxSpans) this.isCut = this.spans.shift() !== undefined
       }

@@ -13,6 +13,8 @@ interface Followed {
 }
 
 const unseen = 'whether a resource stayed active after the last call of its agent, as on a node whose daemon had died'
+const unmeasured =
+  'whether the system clocks of the sites agree: no recorded message relates them, so they were trusted'
 /** The clocks' readings are rounded to this many milliseconds. */
 const roundingMs = 2
 
@@ -50,11 +52,12 @@ export class Sites {
     for (const one of all) clocks.add(one.clocks)
     const sites = all.map(one => one.activity.spans.filter(span => span.until.wall >= since))
     const isCut = all.some(one => one.activity.isCut)
+    const { certain, possible, isUnmeasured } = overlapsIn(sites, clocks)
     const coverage = coverageOf(verdicts, [
       unseen,
+      ...(isUnmeasured ? [unmeasured] : []),
       ...(isCut ? [`${sitesProperty} for the oldest starts: use --until`] : []),
     ])
-    const { certain, possible } = overlapsIn(sites, clocks)
     if (certain) {
       const { earlier, later, ms } = certain
       const why = `${sitesProperty} does not hold after this event: ${overlapText(earlier, later)}, and began there at least ${Math.floor(ms)} ms before it ended on ${earlier.host}`
@@ -62,7 +65,7 @@ export class Sites {
     }
     if (!possible) return { judgement: 'accepted', ...coverage }
     const [earlier, later] = possible
-    const reason = `${overlapText(earlier, later)} at ${timeText(later.from.wall)} if the clocks of the two sites agree, which the messages of the recorded ticket members do not show closely enough`
+    const reason = `${overlapText(earlier, later)} at ${timeText(later.called.wall)} unless it ended on ${earlier.host} before the agent on ${later.host} took effect, which the messages of the recorded ticket members do not show`
     return { judgement: 'undetermined', reasons: [reason], diagnostics: [], ...coverage }
   }
 
@@ -85,15 +88,18 @@ function isSameRole(a: Dependent, b: Dependent): boolean {
 interface Overlaps {
   /** The messages prove it. `later` began `ms` before `earlier` ended. */
   certain?: { readonly earlier: Span; readonly later: Span; readonly ms: number }
-  /** The system clocks show it, and the messages do not exclude it. */
+  /** The agents' calls overlap within the measured uncertainty of the clocks, or else by the system clocks. */
   possible?: readonly [Span, Span]
+  /** Only the system clocks keep some spans apart. */
+  isUnmeasured?: boolean
 }
 
 function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overlaps {
   const found: Overlaps = {}
   const beginnings = new Map(sites.flat().map(span => [span, clocks.after(span.from)]))
   const lead = (a: Span, b: Span): number => (beginnings.get(a)?.(b.until) ?? -Infinity) - roundingMs
-  const precedes = (a: Span, b: Span): boolean => clocks.after(a.until)(b.from) >= 0
+  const ends = new Map(sites.flat().map(span => [span, clocks.after(span.until)]))
+  const gap = (a: Span, b: Span): number => ends.get(a)?.(b.called) ?? -Infinity
   for (const [i, spans] of sites.entries())
     for (const b of sites.slice(i + 1).flat())
       for (const a of spans) {
@@ -102,8 +108,11 @@ function overlapsIn(sites: readonly (readonly Span[])[], clocks: Clocks): Overla
         const ms = lead(later, earlier)
         if (ms > 0 && lead(earlier, later) > 0) {
           if (later.from.wall < (found.certain?.later.from.wall ?? Infinity)) found.certain = { earlier, later, ms }
-        } else if (!found.possible && later.from.wall < earlier.until.wall && !precedes(a, b) && !precedes(b, a))
-          found.possible = [earlier, later]
+        } else if (gap(a, b) < 0 && gap(b, a) < 0) {
+          const isMeasured = gap(earlier, later) > -Infinity
+          if (isMeasured || later.called.wall < earlier.until.wall) found.possible ??= [earlier, later]
+          else found.isUnmeasured = true
+        }
       }
   return found
 }
