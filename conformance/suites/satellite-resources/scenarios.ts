@@ -1,5 +1,4 @@
 import { packageRoot } from '../../../src/spec-loader/project.ts'
-import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf } from '../../lab/hosts/lab.ts'
 import { reloadOverSocket } from '../../lab/hosts/muster.ts'
@@ -8,15 +7,17 @@ import { address, type Configuration, otherAddress, power, web } from '../servic
 import { Cluster, namesOf } from '../services/cluster.ts'
 import { placements } from '../services/history.ts'
 import type { Scenario } from '../services/scenario.ts'
-import { satelliteId, withSatellite } from './stack.ts'
+import { satelliteId, satellitesSection, withSatellite } from './stack.ts'
 
 function configuration(ip: string = address): Configuration {
   return { ...web(satelliteId, ip), satellites: [satelliteId], options: { 'satellite-grace': '10s' } }
 }
 
 function writeConf({ lab, others, last }: Cluster, listed: boolean): void {
-  const satellite = `satellite {\nnodeid: ${last.id}\nname: ${last.name}\naddr: ${addressOf(last.id)}\nparents: ${others.map(one => one.id).join(' ')}\n}`
-  lab.write('etc/corosync.conf', `${corosyncConf(others)}satellites {\n${listed ? satellite : ''}\n}\n`)
+  lab.write(
+    'etc/corosync.conf',
+    corosyncConf(others) + (listed ? satellitesSection(last, others) : 'satellites {\n}\n'),
+  )
 }
 
 export async function up(cluster: Cluster): Promise<void> {

@@ -5,11 +5,6 @@ import { ownPrograms } from '../agents/shell.ts'
 import type { Scenario } from './scenario.ts'
 import { floatingAddress, floatingExpire, type Sites, takeover } from './sites.ts'
 
-async function stop(sites: Sites, host: Host, daemon: string): Promise<void> {
-  await host.signal(daemon, 'TERM')
-  await sites.until(`${daemon} on ${host.name} has exited`, () => !host.runs(daemon))
-}
-
 async function maintenance(sites: Sites, value: 'on' | 'off', host: Host = sites.a): Promise<void> {
   const change = () => host.run(...sites.cli, 'resources', '--state', '/var/lib/muster', '--maintenance', value)
   await sites.until(`maintenance is ${value}`, async () => (await change()).ok)
@@ -20,7 +15,7 @@ async function shutdownInMaintenance(sites: Sites): Promise<void> {
   const { a } = sites
   await maintenance(sites, 'on')
   await sites.stays(takeover, async () => {
-    await stop(sites, a, 'muster')
+    await sites.stop(a, 'muster')
     await a.signal('member', 'TERM')
   })
   sites.expect(
@@ -36,7 +31,7 @@ async function shutdownInMaintenance(sites: Sites): Promise<void> {
 async function floatingInMaintenance(sites: Sites): Promise<void> {
   await maintenance(sites, 'on')
   await sites.stays(floatingExpire + takeover, async () => {
-    for (const host of sites.first) await stop(sites, host, 'muster')
+    for (const host of sites.first) await sites.stop(host, 'muster')
   })
 }
 
@@ -44,13 +39,13 @@ async function floatingInMaintenance(sites: Sites): Promise<void> {
 async function upgradeSteps(sites: Sites): Promise<void> {
   const { a, b, arbitrator } = sites
   await sites.stays(3, async () => {
-    await stop(sites, b, 'member')
+    await sites.stop(b, 'member')
     await maintenance(sites, 'on')
-    await stop(sites, a, 'muster')
+    await sites.stop(a, 'muster')
     await a.signal('member', 'TERM')
     await sites.until('the member waits or exits', async () => !a.runs('member') || (await sites.status(a))?.releasing)
-    if (a.runs('member')) await stop(sites, a, 'member')
-    await stop(sites, arbitrator, 'member')
+    if (a.runs('member')) await sites.stop(a, 'member')
+    await sites.stop(arbitrator, 'member')
     await sites.stays(takeover)
     for (const host of [a, arbitrator]) sites.upgrade(host)
     await sites.startMember(arbitrator)
@@ -59,7 +54,7 @@ async function upgradeSteps(sites: Sites): Promise<void> {
     await sites.until('the cluster has the ticket again', async () => (await sites.status(a))?.committed)
     await maintenance(sites, 'off')
     await maintenance(sites, 'on', b)
-    await stop(sites, b, 'muster')
+    await sites.stop(b, 'muster')
     sites.upgrade(b)
     await sites.stackOf(b).start(b)
     await maintenance(sites, 'off', b)
@@ -91,7 +86,7 @@ async function rebootWithoutNode(sites: Sites): Promise<void> {
 }
 
 async function clusterShutDown(sites: Sites): Promise<void> {
-  await stop(sites, sites.a, 'muster')
+  await sites.stop(sites.a, 'muster')
   await sites.runsAt([sites.b])
 }
 

@@ -4,6 +4,7 @@ import { anyNode } from './any-node.ts'
 import { outageScenarios } from './outages.ts'
 import { documented } from './page.ts'
 import { registryScenarios } from './registry.ts'
+import { rollingUpgrades } from './rolling-upgrade.ts'
 import type { Scenario } from './scenario.ts'
 import { memberState, type Sites, takeover } from './sites.ts'
 
@@ -134,6 +135,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   any_node: anyNode,
   ...registryScenarios,
   ...outageScenarios,
+  ...rollingUpgrades,
   shutdown: { play: shutdown },
   revoke: { play: revoke },
   revoke_unfenced: { play: revoke, ...fenced },
