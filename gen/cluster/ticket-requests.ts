@@ -24,12 +24,15 @@ export type TicketSituation = Rec & {
   readonly entry: boolean | null
 }
 
-/** What an operator can do to a ticket without a member. (spec/cluster/ticket-requests.mu:31) */
-export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'ActivateByHand'
+/**
+ * What an operator can do to a ticket without a member. A clean revocation is `PrepareRevocation`, and `RevokeByHand`
+ * once the resources have stopped. (spec/cluster/ticket-requests.mu:32)
+ */
+export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'ActivateByHand' | 'PrepareRevocation'
 
 /**
  * `OlderRing`: a node of an earlier release may host a member of which the others know nothing.
- * (spec/cluster/ticket-requests.mu:33)
+ * (spec/cluster/ticket-requests.mu:34)
  */
 export type HandDecision =
   | Rec & { readonly kind: 'OrderByHand'; readonly order: Order }
@@ -59,6 +62,7 @@ export const HandActionShape: EnumShape = {
     { name: 'RevokeByHand', fields: [] },
     { name: 'StandbyByHand', fields: [] },
     { name: 'ActivateByHand', fields: [] },
+    { name: 'PrepareRevocation', fields: [] },
   ],
 }
 
@@ -78,9 +82,9 @@ const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
 const ManagedByMember$ = maker<HandDecision>('kind')
 const OrderByHand$ = maker<HandDecision>('kind', 'order')
 const OlderRing$ = maker<HandDecision>('kind')
+const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
 const NotGrantedHere$ = maker<HandDecision>('kind')
 const Barrier$ = maker<Order>('kind')
-const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
 
 /**
  * `validFor` is the remainder of the lease when the request arrives. A grant without a lease lasts while the cluster runs.
@@ -139,7 +143,7 @@ export function answersStopped(order: Order, vacant: boolean | null): boolean | 
 
 /**
  * `isManaged` is from `cluster/ticket-members`. A lease proves a member too, also one of an earlier release.
- * (spec/cluster/ticket-requests.mu:36)
+ * (spec/cluster/ticket-requests.mu:37)
  */
 export function decideByHand(
   ticket: string,
@@ -170,6 +174,12 @@ export function decideByHand(
   }
   if (protocol < ticketMembersProtocol) {
     return OlderRing$({ kind: 'OlderRing' })
+  }
+  if (action === 'PrepareRevocation') {
+    return OrderByHand$({
+      kind: 'OrderByHand',
+      order: SetTicketStandby$({ kind: 'SetTicketStandby', ticket, on: true }),
+    })
   }
   if (grant === null) {
     if (action === 'GrantByHand') {

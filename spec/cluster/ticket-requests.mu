@@ -27,8 +27,9 @@ fn isInEffect(now: TicketSituation, done: TicketSituation?): bool = done == Some
 fn answersStopped(order: ClusterRequest, vacant: bool?): bool? =
   if entryAfter(order) == Some(false) then None else Some(vacant ?? false)
 
-/// What an operator can do to a ticket without a member.
-type HandAction = GrantByHand | RevokeByHand | StandbyByHand | ActivateByHand
+/// What an operator can do to a ticket without a member. A clean revocation is `PrepareRevocation`, and `RevokeByHand`
+/// once the resources have stopped.
+type HandAction = GrantByHand | RevokeByHand | StandbyByHand | ActivateByHand | PrepareRevocation
 /// `OlderRing`: a node of an earlier release may host a member of which the others know nothing.
 type HandDecision = OrderByHand(order: ClusterRequest) | ManagedByMember | OlderRing | NotGrantedHere
 
@@ -38,6 +39,9 @@ fn decideByHand(ticket: text, action: HandAction, grant: Grant?, isManaged: bool
   if grant is Some(g) and g.leased { return ManagedByMember }
   if action == RevokeByHand { return OrderByHand(SetTicket(ticket, false, false)) }
   if protocol < ticketMembersProtocol { return OlderRing }
+  // A standby needs quorum, unlike a revocation. A partition that does not know of the grant must not go on, because
+  // its revocation would be stored, and apply `loss-policy` after a merge.
+  if action == PrepareRevocation { return OrderByHand(SetTicketStandby(ticket, true)) }
   return match grant {
     None where action == GrantByHand => OrderByHand(SetTicket(ticket, true, false))
     None where action == StandbyByHand => NotGrantedHere

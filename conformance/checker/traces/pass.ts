@@ -30,6 +30,7 @@ import {
   hasLostState,
   hasMoved,
   isBuffered,
+  isNextStart,
   lifeOf,
   newStretch,
   type Stretch,
@@ -207,7 +208,7 @@ export class Pass {
   }
 
   /** Called once the first event of a stretch has been replayed. */
-  #begin(stretch: Stretch, { lostTail }: Replayed): End | undefined {
+  #begin(stretch: Stretch, { lostTail, unsaved }: Replayed): End | undefined {
     const { header, at } = stretch
     const isInWindow = wallTimeOf(stretch) >= this.#since
     stretch.hasLostPast ||= lostTail === true
@@ -220,6 +221,7 @@ export class Pass {
     this.#extent.begins(stretch)
     this.#causality.begins(stretch)
     this.#judges.begins(stretch, gap !== undefined)
+    if (unsaved || stretch.hasLostPast || !isNextStart(stretch)) this.#judges.of(stretch)?.saveLost?.(header.node)
     if (!hasLostState(stretch) || hasMoved(stretch)) return undefined
     const message = `node ${header.node} restarts with lost or stale persistent state at ${placeOf(at)}`
     // The model of a user's own machines has no such fault.

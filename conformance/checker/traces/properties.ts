@@ -176,6 +176,7 @@ class Properties {
       },
       down: (node, crashed) => this.#down(node, crashed),
       stateLost: node => this.#notifyMonitors(rec({ kind: 'StateLost' }), node),
+      saveLost: node => void this.#notifyMonitors(rec({ kind: 'SaveLost' }), node),
       unrecorded: (node, isGap) => this.#unrecorded(node, isGap),
       resumed: (node, state) => this.#resumed(node, state),
       recheck: () => this.#checkAll(),

@@ -17,6 +17,8 @@ export interface PropertyChecker {
   readonly trusted?: (time: number) => void
   readonly down: (node: NodeId, crashed: boolean) => Violation | undefined
   readonly stateLost?: (node: NodeId) => Violation | undefined
+  /** The node may have started without the last changes that it was saving. */
+  readonly saveLost?: (node: NodeId) => void
   /** Steps of this node may be missing. If its trace certainly has a gap, the monitors that cannot allow for that are no longer checked. */
   readonly unrecorded?: (node: NodeId, isGap: boolean) => void
   /** The trace of this node continues from a snapshot. */

@@ -1,4 +1,5 @@
 import { packageRoot } from '../../../src/spec-loader/project.ts'
+import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf } from '../../lab/hosts/lab.ts'
 import { reloadOverSocket } from '../../lab/hosts/muster.ts'
@@ -7,17 +8,15 @@ import { address, type Configuration, otherAddress, power, web } from '../servic
 import { Cluster, namesOf } from '../services/cluster.ts'
 import { placements } from '../services/history.ts'
 import type { Scenario } from '../services/scenario.ts'
-import { satelliteId, satellitesSection, withSatellite } from './stack.ts'
+import { satelliteId, withSatellite } from './stack.ts'
 
 function configuration(ip: string = address): Configuration {
   return { ...web(satelliteId, ip), satellites: [satelliteId], options: { 'satellite-grace': '10s' } }
 }
 
 function writeConf({ lab, others, last }: Cluster, listed: boolean): void {
-  lab.write(
-    'etc/corosync.conf',
-    corosyncConf(others) + (listed ? satellitesSection(last, others) : 'satellites {\n}\n'),
-  )
+  const satellite = `satellite {\nnodeid: ${last.id}\nname: ${last.name}\naddr: ${addressOf(last.id)}\nparents: ${others.map(one => one.id).join(' ')}\n}`
+  lab.write('etc/corosync.conf', `${corosyncConf(others)}satellites {\n${listed ? satellite : ''}\n}\n`)
 }
 
 export async function up(cluster: Cluster): Promise<void> {
@@ -193,4 +192,47 @@ const upgraded: Scenario = {
   },
 }
 
-export const scenarios: readonly Scenario[] = [parentThenSatellite, isolated, operated, neverSeen, pairSplits, upgraded]
+/** Upgrades one daemon at a time, without maintenance mode. The satellite's parent loses its power while the releases are mixed. */
+function rollingFrom(commit: string): Scenario {
+  return {
+    name: `rolling_from_${commit}`,
+    nodes: [4],
+    run: async cluster => {
+      const { hosts, others, last } = cluster
+      const old = new Cluster(cluster.lab, withSatellite('earlier', await builtRelease(commit)))
+      async function upgrade(host: Host, asked: Host): Promise<void> {
+        if (host.powered) await old.stop(host)
+        await cluster.start(host)
+        await idle(cluster, asked, hosts)
+      }
+      await up(old)
+      await idle(old, cluster.first, hosts)
+      const early = others.find(one => one !== parentOf(cluster)) as Host
+      await upgrade(early, early)
+
+      const lost = parentOf(cluster)
+      await cluster.powerOff(lost)
+      await cluster.fenced(lost)
+      await upgrade(lost, early)
+      expectUntouched(cluster)
+
+      await old.stop(last)
+      await cluster.served(...others)
+      await cluster.start(last)
+      await idle(cluster, early, hosts)
+      await cluster.replace({ ...configuration(), defaults: {} }, early)
+      await cluster.served(last)
+      for (const host of others.filter(one => one !== early && one !== lost)) await upgrade(host, early)
+      cluster.expect('the satellite still serves', cluster.isActive('http', last))
+
+      await cluster.powerOff(last)
+      await cluster.served(...others)
+      return { fenced: [lost, last] }
+    },
+  }
+}
+
+export const scenarios: readonly Scenario[] = [
+  ...[parentThenSatellite, isolated, operated, neverSeen, pairSplits, upgraded],
+  ...['f28fc319', '7201566a'].map(rollingFrom),
+]

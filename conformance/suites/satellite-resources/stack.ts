@@ -1,16 +1,8 @@
-import { addressOf } from '../../lab/bridge.ts'
-import type { Host } from '../../lab/hosts/host.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 
 /** The last of four hosts. */
 export const satelliteId = 4
-
-/** The part of `corosync.conf` that lists a satellite. */
-export function satellitesSection({ id, name }: Host, parents: readonly Host[]): string {
-  const ids = parents.map(one => one.id).join(' ')
-  return `satellites {\nsatellite {\nnodeid: ${id}\nname: ${name}\naddr: ${addressOf(id)}\nparents: ${ids}\n}\n}\n`
-}
 
 /** Muster from a built checkout, with a satellite on the last host. */
 export function withSatellite(name: string, checkout: string, id: number = satelliteId): Stack {

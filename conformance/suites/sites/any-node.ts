@@ -39,24 +39,18 @@ async function play(sites: Sites): Promise<void> {
   await type('muster ticket grant shop --force', 0, /done/)
   await sites.runsAt(sites.first)
   await type('muster ticket list', 0, /^shop: granted to this site; by hand/)
-
-  // Without quorum, a revocation would be stored, and apply `loss-policy` when the others return.
-  const rest = sites.first.filter(one => one !== other)
-  for (const host of rest) await sites.stop(host, 'muster')
-  await sites.until('the list is uncertain', async () =>
-    /^shop: unknown, because/.test((await other.run(...sites.cli, 'ticket', 'list')).output),
-  )
-  await type('muster ticket revoke shop', 1, /shop was not revoked/)
-  for (const host of rest) await sites.stackOf(host).start(host)
-  await sites.until('the ticket is still granted', async () =>
-    /^shop: granted to this site; by hand/.test((await other.run(...sites.cli, 'ticket', 'list')).output),
-  )
-  await sites.runsAt(sites.first)
-
   // With `loss-policy=fence`, only a clean stop spares the node.
   await type('muster ticket revoke shop', 0, /done/)
   await sites.until('shop has stopped', () => sites.lab.active('shop').length === 0)
   sites.expect('no node is fenced', sites.lab.power.fenced.size === 0)
+
+  // A node without quorum cannot know whether the others have granted it since. It must not store a revocation.
+  for (const host of sites.first.filter(one => one !== other)) await sites.stop(host, 'muster')
+  await sites.until('the node has settled without quorum', async () =>
+    /no quorum\./.test((await other.run(...sites.cli, 'ticket', 'revoke', 'shop')).output),
+  )
+  await type('muster ticket revoke shop', 1, /has no quorum.*--force revokes it/)
+  await type('muster ticket list', 0, /^shop: unknown, because/)
 }
 
 export const anyNode: Scenario = { play, nodes: 3, floating: true, lossPolicy: 'fence' }

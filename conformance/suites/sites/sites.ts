@@ -12,7 +12,6 @@ import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
 import { builtRelease } from '../installed/releases.ts'
-import { satellitesSection, withSatellite } from '../satellite-resources/stack.ts'
 import { cibOf, group, monitor, power, primitive, witness } from '../services/cib.ts'
 
 /** The layout of the first site. The second site is one Muster node. */
@@ -28,8 +27,6 @@ export interface Layout {
   readonly manual?: boolean
   /** The lease outlasts the restart of a daemon on a busy machine. */
   readonly longLease?: boolean
-  /** A further host is a satellite of the first site, and runs the resource `far`. */
-  readonly satellite?: boolean
   /** The commit of the release that each host runs until it is upgraded. */
   readonly earlier?: string
   /** The CIB of both sites, in place of the one with `shop`. */
@@ -52,8 +49,6 @@ export class Sites {
   readonly a: Host
   readonly b: Host
   readonly arbitrator: Host
-  /** One or none. */
-  readonly satellites: readonly Host[]
   readonly cli: readonly string[]
   /** Figures for the report. */
   readonly notes: string[] = []
@@ -70,8 +65,7 @@ export class Sites {
     this.#checkout = checkout
     this.#muster = muster('muster', checkout)
     this.cli = [process.execPath, path.resolve(checkout, 'dist/src/cli/main.js')]
-    this.lab = new Lab(folder, nodes + (layout.satellite ? 3 : 2))
-    this.satellites = this.lab.hosts.slice(nodes + 2)
+    this.lab = new Lab(folder, nodes + 2)
     this.first = this.lab.hosts.slice(0, nodes)
     ;[this.a, this.b, this.arbitrator] = [0, nodes, nodes + 1].map(i => this.lab.hosts[i]) as [Host, Host, Host]
     const members = [
@@ -115,7 +109,7 @@ export class Sites {
   }
 
   async startClusters(): Promise<void> {
-    for (const host of [...this.first, this.b, ...this.satellites]) {
+    for (const host of [...this.first, this.b]) {
       await this.stackOf(host).install(host)
       await this.stackOf(host).start(host)
     }
@@ -133,7 +127,6 @@ export class Sites {
 
   stackOf(host: Host): Stack {
     const earlier = this.#outdated.get(host)
-    if (this.satellites.includes(host)) return withSatellite('satellite', earlier ?? this.#checkout, host.id)
     if (earlier) return muster('earlier', earlier)
     return this.#layout.stack === 'pacemaker' && this.first.includes(host) ? pacemaker : this.#muster
   }
@@ -141,20 +134,14 @@ export class Sites {
   /** Powers a host on, with the configuration of its site. */
   async boot(host: Host): Promise<void> {
     await host.boot()
-    const [site, satellites] = [...this.first, ...this.satellites].includes(host)
-      ? [this.first, this.satellites]
-      : [[host], []]
+    const site = this.first.includes(host) ? this.first : [host]
     this.lab.write('cib.xml', '')
     await host.shell(
       `mount --bind "$1" /etc/corosync/corosync.conf; mount --bind "$2" ${firstCib}`,
-      this.lab.write(
-        `${host.name}.conf`,
-        corosyncConf(site) + satellites.map(one => satellitesSection(one, site)).join(''),
-      ),
+      this.lab.write(`${host.name}.conf`, corosyncConf(site)),
       this.lab.write(
         `${host.name}.xml`,
-        this.#layout.cib ??
-          siteCib(site, satellites, site === this.first ? this.#layout : { ...this.#layout, floating: false }),
+        this.#layout.cib ?? siteCib(site, site === this.first ? this.#layout : { ...this.#layout, floating: false }),
       ),
     )
   }
@@ -249,7 +236,7 @@ export class Sites {
   }
 }
 
-function siteCib(site: readonly Host[], satellites: readonly Host[], layout: Layout): string {
+function siteCib(site: readonly Host[], layout: Layout): string {
   const { lossPolicy = 'stop', fencing = site.length > 1 } = layout
   const floating = layout.floating && !layout.memberByHand
   const operations = [monitor, { name: 'start', timeout: '90s' }, { name: 'stop', timeout: '90s' }]
@@ -269,14 +256,9 @@ function siteCib(site: readonly Host[], satellites: readonly Host[], layout: Lay
     constraints: floating
       ? places.map(([node, score]) => `<rsc_location id="on-${node}" rsc="ticket" node="${node}" score="${score}"/>`)
       : [],
-    resources: [
-      witness('shop', operations),
-      witness('other', operations),
-      ...(floating ? [member] : []),
-      ...satellites.map(() => witness('far', operations)),
-    ],
-    devices: [power(0, { pcmk_host_list: [...site, ...satellites].map(one => one.name).join(' ') })],
-    options: { 'stonith-enabled': fencing, ...(satellites[0] && { 'satellite-grace': '20s' }) },
-    prefers: { shop: site.at(-1)?.id ?? 1, ...(satellites[0] && { far: satellites[0].id }) },
+    resources: [witness('shop', operations), witness('other', operations), ...(floating ? [member] : [])],
+    devices: [power(0, { pcmk_host_list: site.map(one => one.name).join(' ') })],
+    options: { 'stonith-enabled': fencing },
+    prefers: { shop: site.at(-1)?.id ?? 1 },
   }).replace('</constraints>', `<rsc_ticket id="t" rsc="shop" ticket="shop" loss-policy="${lossPolicy}"/>$&`)
 }

@@ -78,8 +78,6 @@ async function play(name: string, folder: string): Promise<Outcome> {
   const counts = (hosts: readonly string[]): boolean => scenario.fencing !== false || hosts.includes(both.b.name)
   const twice = both.lab.samples.find(({ active: { shop = [] } }) => shop.length > 1 && counts(shop))
   if (twice) lines.push(`shop is active on ${twice.active.shop?.join(' and ')}`)
-  lines.push(
-    ...(await recheckSites([[...both.first, ...both.satellites], [both.b]], both.lab.hosts, scenario.expected)),
-  )
+  lines.push(...(await recheckSites([both.first, [both.b]], both.lab.hosts, scenario.expected)))
   return { name, lines, checks: both.checks, notes: both.notes }
 }

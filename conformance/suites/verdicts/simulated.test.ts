@@ -68,6 +68,7 @@ test.each([
   ['a halt that the spec demands', 20_000_026, []],
   ['a node that a fabric device isolates', 20_000_035, []],
   ['a lost state folder whose next start fails', 20_005_011, []],
+  ['a power loss before the number of a joined ring is on disk', 20_005_280, []],
   ['a plan that one member abandons', 20_005_054, []],
   ['a floating member with a store on each host', 20_000_042, []],
   ['a late datagram from a host whose store is missing', 20_000_042, ['a2']],

@@ -119,7 +119,7 @@ export const FreeTalker: Machine<FreeTalkerConfig, FreeTalkerState, {
   kind: 'machine',
   name: 'FreeTalker',
   module: 'totem/models/deep',
-  hash: '103945c07636d4631f29ef3c7905a9296d5352b0e6773e62709d98b354f99a95',
+  hash: 'f88a5621c33d65491260ddbda6a2eee7895afaefe3a9fd3fab5a7b8a4aabe31b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -96,7 +96,7 @@ export const Flooder: Machine<FlooderConfig, FlooderState, { hears: Flood, emits
   kind: 'machine',
   name: 'Flooder',
   module: 'totem/models/evs-renewal',
-  hash: '9fd2063a3f9e34bd8dc3f1c5cc2a83b1686a9c3c2054535a6f6ab302e1ac5061',
+  hash: '0cda4a34e71a31d1aa7d6274a5a1fd9bddd64c95db37d41044d99e54c3c7a0c4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,7 +3,8 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { dropKeys, emptyMap, emptySet, get, keepPairs, put, union } from '../../../src/core/ops.ts'
+import { concat, dropKeys, emptyMap, emptySet, get, keepPairs, keysOf, put, union } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
   type Reaction,
@@ -15,7 +16,7 @@ import {
   takeStep,
 } from '../../../src/core/reduce.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
@@ -24,6 +25,7 @@ import { type Installed, InstalledShape, type Ring, RingShape } from '../../tote
 /** The membership protocol over a network that loses, delays and cuts. */
 
 const file = 'spec/totem/models/evs.mu'
+const { max } = partialOps(file)
 
 /**
  * From `muster conform`: the node starts without its persistent state, or with an older copy of it.
@@ -31,7 +33,15 @@ const file = 'spec/totem/models/evs.mu'
  */
 export type StateLost = Rec & { readonly kind: 'StateLost' }
 
+/**
+ * From `muster conform`: the node may have started without the last changes of its state, which it was still saving.
+ * (spec/totem/models/evs.mu:11)
+ */
+export type SaveLost = Rec & { readonly kind: 'SaveLost' }
+
 export const StateLostShape: RecordShape = { kind: 'record', name: 'StateLost', tag: true, fields: [] }
+
+export const SaveLostShape: RecordShape = { kind: 'record', name: 'SaveLost', tag: true, fields: [] }
 
 export interface RingIdsConfig {}
 
@@ -69,11 +79,12 @@ function reactOfRingIds(name: string): Reaction<RingIdsWork> {
     .with('start', () => () => {})
     .with('Installed', () => (x, { body, at }) => onInstalled(x, body as Installed, at))
     .with('StateLost', () => (x, { at }) => onStateLost(x, at))
+    .with('SaveLost', () => (x, { at }) => onSaveLost(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs.mu:17 */
+/** spec/totem/models/evs.mu:19 */
 function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(0, 'sameMembers', same(get(state.members, ring) ?? installed, installed))
@@ -82,14 +93,36 @@ function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, no
   state.last = x.wrote(3, put(state.last, node, ring.seq))
 }
 
-/** Both properties depend on the stored ring sequence number. (spec/totem/models/evs.mu:24) */
+/** Both properties depend on the stored ring sequence number. (spec/totem/models/evs.mu:26) */
 function onStateLost(x: RingIdsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(4, dropKeys(state.last, setOf<NodeId>([node])))
   state.members = x.wrote(5, keepPairs(state.members, (ring, nodes) => ring.rep !== node))
 }
 
-/** spec/totem/models/evs.mu:28 */
+/**
+ * Only the representative of a ring waits until its number is on disk (see `totem/evs/reservation`).
+ * (spec/totem/models/evs.mu:31)
+ */
+function onSaveLost(x: RingIdsWork, node: NodeId): void {
+  const { state } = x
+  state.last = x.wrote(
+    6,
+    put(
+      state.last,
+      node,
+      max(
+        concat(
+          List.of<number>(0),
+          new List<number>(keysOf(state.members).items.filter(ring => ring.rep === node).map(ring => ring.seq)),
+        ),
+        '32:19',
+      ),
+    ),
+  )
+}
+
+/** spec/totem/models/evs.mu:34 */
 function onUnrecorded(x: RingIdsWork, node: NodeId): void {
   x.ignore('both properties hold of any selection of rings')
 }
@@ -101,12 +134,13 @@ const settingsOfRingIds: Settings<RingIdsConfig> = {
 }
 
 const sitesOfRingIds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 18, column: 25, text: 'get(members, ring) ?? installed == installed' },
-  /* 1 */ { kind: 'assert', file, line: 19, column: 19, text: 'get(last, node) ?? 0 < ring.seq' },
-  /* 2 */ { kind: 'assign', file, line: 20, column: 5, text: 'members[ring] := installed', field: 'members' },
-  /* 3 */ { kind: 'assign', file, line: 21, column: 5, text: 'last[node] := ring.seq', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 25, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 5 */ { kind: 'assign', file, line: 26, column: 5, text: 'members := { ring: nodes for ring, nodes in members where ring.rep != node }', field: 'members' },
+  /* 0 */ { kind: 'assert', file, line: 20, column: 25, text: 'get(members, ring) ?? installed == installed' },
+  /* 1 */ { kind: 'assert', file, line: 21, column: 19, text: 'get(last, node) ?? 0 < ring.seq' },
+  /* 2 */ { kind: 'assign', file, line: 22, column: 5, text: 'members[ring] := installed', field: 'members' },
+  /* 3 */ { kind: 'assign', file, line: 23, column: 5, text: 'last[node] := ring.seq', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 27, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 28, column: 5, text: 'members := { ring: nodes for ring, nodes in members where ring.rep != node }', field: 'members' },
+  /* 6 */ { kind: 'assign', file, line: 32, column: 5, text: 'last[node] := max([0] + [ring.seq for ring in keys(members) where ring.rep == node])', field: 'last' },
 ]
 
 const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
@@ -125,19 +159,19 @@ const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
 
 /**
  * A ring id is created once and has one set of members. A node's ring sequence numbers rise, even across crashes.
- * (spec/totem/models/evs.mu:12)
+ * (spec/totem/models/evs.mu:14)
  */
 export const RingIds: Machine<RingIdsConfig, RingIdsState> = {
   kind: 'monitor',
   name: 'RingIds',
   module: 'totem/models/evs',
-  hash: '3c5c93c63475f2b96567f9907ac4e3922101f926a754143ed6fb760dd0e7a56c',
+  hash: '4d5310fc97bfd7a4662ddacd5f8cca35681a7b49e44af1afa3c360e583f6b774',
   config: settingsOfRingIds.fields,
   phases: [],
   state: rulesOfRingIds.state,
   timers: [],
   receives: [],
-  hears: [InstalledShape, StateLostShape, UnrecordedShape],
+  hears: [InstalledShape, StateLostShape, SaveLostShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfRingIds,
@@ -191,14 +225,14 @@ function reactOfKept(name: string): Reaction<KeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs.mu:95 */
+/** spec/totem/models/evs.mu:101 */
 function onInstalledOfKept(x: KeptWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(2, put(state.rings, node, ring))
   state.members = x.wrote(3, put(state.members, node, installed))
 }
 
-/** spec/totem/models/evs.mu:99 */
+/** spec/totem/models/evs.mu:105 */
 function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(4, union(state.all, setOf<NodeId>([node])))
@@ -214,12 +248,12 @@ function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): v
   forget(x, node)
 }
 
-/** spec/totem/models/evs.mu:105 */
+/** spec/totem/models/evs.mu:111 */
 function onCrash(x: KeptWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** spec/totem/models/evs.mu:106 */
+/** spec/totem/models/evs.mu:112 */
 function forget(x: KeptWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -233,12 +267,12 @@ const settingsOfKept: Settings<KeptConfig> = {
 }
 
 const sitesOfKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 107, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'members := members - { node }', field: 'members' },
-  /* 2 */ { kind: 'assign', file, line: 96, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 3 */ { kind: 'assign', file, line: 97, column: 5, text: 'members[node] := installed', field: 'members' },
-  /* 4 */ { kind: 'assign', file, line: 100, column: 5, text: 'all := all + { node }', field: 'all' },
-  /* 5 */ { kind: 'assert', file, line: 102, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
+  /* 0 */ { kind: 'assign', file, line: 113, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 114, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 2 */ { kind: 'assign', file, line: 102, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 3 */ { kind: 'assign', file, line: 103, column: 5, text: 'members[node] := installed', field: 'members' },
+  /* 4 */ { kind: 'assign', file, line: 106, column: 5, text: 'all := all + { node }', field: 'all' },
+  /* 5 */ { kind: 'assert', file, line: 108, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
 ]
 
 const rulesOfKept: Rules<KeptConfig, KeptState> = {
@@ -258,13 +292,13 @@ const rulesOfKept: Rules<KeptConfig, KeptState> = {
 
 /**
  * Once all nodes have installed the same ring, no join makes one leave it, since any such join is stale.
- * (spec/totem/models/evs.mu:89)
+ * (spec/totem/models/evs.mu:95)
  */
 export const Kept: Machine<KeptConfig, KeptState> = {
   kind: 'monitor',
   name: 'Kept',
   module: 'totem/models/evs',
-  hash: '0c4822ce8a6b7df1d038b88938621c8e9640060f7f4c6f642f417ea4b2ac49f1',
+  hash: 'b5b1fec8caa59b11da0004f650d067c52f31cd1a19e92dc55e7e6b397c2fd4d6',
   config: settingsOfKept.fields,
   phases: [],
   state: rulesOfKept.state,

@@ -160,7 +160,7 @@ export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   kind: 'machine',
   name: 'Correspondent',
   module: 'totem/models/fragments',
-  hash: '5d0fc927634ef06769493219dd4d44cfa92b5131d26a82c28722d140567f142e',
+  hash: '2942cd2fd4fc475d1cfec6d9ff93f2b09b9f07a52def039d7d431c03604dbe71',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -7,6 +7,8 @@ use totem/models/ring-rules: RingRules
 
 /// From `muster conform`: the node starts without its persistent state, or with an older copy of it.
 signal StateLost
+/// From `muster conform`: the node may have started without the last changes of its state, which it was still saving.
+signal SaveLost
 
 /// A ring id is created once and has one set of members. A node's ring sequence numbers rise, even across crashes.
 monitor RingIds {
@@ -24,6 +26,10 @@ monitor RingIds {
   on StateLost at node {
     last := last - { node }
     members := { ring: nodes for ring, nodes in members where ring.rep != node }
+  }
+  /// Only the representative of a ring waits until its number is on disk (see `totem/evs/reservation`).
+  on SaveLost at node {
+    last[node] := max([0] + [ring.seq for ring in keys(members) where ring.rep == node])
   }
   on Unrecorded at node { ignore "both properties hold of any selection of rings" }
 }

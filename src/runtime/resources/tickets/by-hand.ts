@@ -35,6 +35,7 @@ const actions: Readonly<Record<string, HandAction>> = {
   revoke: 'RevokeByHand',
   standby: 'StandbyByHand',
   activate: 'ActivateByHand',
+  'prepare-revoke': 'PrepareRevocation',
 }
 
 /** The tickets that a constraint names, that are granted, or that a member has managed. */

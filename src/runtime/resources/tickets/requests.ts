@@ -57,15 +57,10 @@ export function ticketRequests(
 
   /** As with a member, the resources stop first, so that `loss-policy` does not apply. */
   async function revokeCleanly(ticket: string): Promise<Json> {
-    // A partition without quorum may not know of the grant. Its revocation would be stored, and apply `loss-policy` after a merge.
-    const current = await order('Barrier', {})
-    if ('error' in current) return { error: `${ticket} was not revoked: ${current.error}` }
-    if (ticketAt(ticket)?.granted) {
-      const held = await changeByHand(site, context, ticket, 'standby')
-      if ('error' in held)
-        return { error: `${held.error}. --force revokes the ticket without waiting for its resources` }
-      if (!(await hasStopped(ticket))) return { result: 'OnStandby' }
-    }
+    const held = await changeByHand(site, context, ticket, 'prepare-revoke')
+    if ('error' in held)
+      return { result: 'Refused', cause: `${held.error}. --force revokes it without waiting for its resources` }
+    if (ticketAt(ticket)?.granted && !(await hasStopped(ticket))) return { result: 'OnStandby' }
     const result = await changeByHand(site, context, ticket, 'revoke')
     return 'error' in result ? result : { result: (await hasStopped(ticket)) ? 'Success' : 'StillActive' }
   }
