@@ -669,12 +669,12 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/electorate.mu:57 */
+/** spec/ticket/electorate.mu:63 */
 function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChanged): void {
   const { config, self, state } = x
   const before2 = state.electorate ?? now
   if (x.asked(175, state.electorate === null)) {
-    state.round = x.wrote(176, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:60:38'))
+    state.round = x.wrote(176, mod(now.incarnation, config.rounds, 'spec/ticket/electorate.mu:66:38'))
   }
   state.electorate = x.wrote(177, now)
   outwaitLongerLeases(
@@ -683,10 +683,10 @@ function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChang
       concat(
         List.of<number>(0),
         new List<number>(
-          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:62:37')),
+          now.peers.values.map(it => int(it.expire + it.acquireAfter, 'spec/ticket/electorate.mu:68:37')),
         ),
       ),
-      'spec/ticket/electorate.mu:62:25',
+      'spec/ticket/electorate.mu:68:25',
     ),
   )
   recallPromise(x)
@@ -709,14 +709,14 @@ function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChang
   }
 }
 
-/** spec/ticket/electorate.mu:89 */
+/** spec/ticket/electorate.mu:95 */
 function onCheckLease(x: TicketWork): void {
   const { state } = x
   x.emit(LeaseChecked$({
     kind: 'LeaseChecked',
     facts: leaseFacts(
       x,
-      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:90:75', expires) > 0,
+      state.phase === 'Leader' && state.confirmed && x.left('spec/ticket/electorate.mu:96:75', expires) > 0,
     ),
   }))
 }
@@ -1383,32 +1383,33 @@ function onRequestVote(
   }
 }
 
-/** spec/ticket/election.mu:141 */
+/** spec/ticket/election.mu:148 */
 function onVoteForInCandidate(
   x: TicketWork,
-  { leader: choice, term: theirs, offer: rival }: VoteFor,
+  { leader: choice, term: theirs, offer: rival, incarnation }: VoteFor,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
   // the vote is not for this election
   if (!x.asked(332, choice !== null && theirs === state.term)) return x.refuse(332)
-  state.votes = x.wrote(333, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(333, countsVote(x, peer, incarnation))) return x.refuse(333) // the voter may have another file
+  state.votes = x.wrote(334, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x) && mayOwn(x, peer)
-  if (x.asked(334, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(335, int(state.deferred + 1, 'spec/ticket/election.mu:147:19'))
-    state.votedFor = x.wrote(336, null)
-    state.committed = x.wrote(337, state.term)
-    x.become(338, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, 'spec/ticket/election.mu:151:28'), 'spec/ticket/election.mu:151:7'))
+  if (x.asked(335, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(336, int(state.deferred + 1, 'spec/ticket/election.mu:155:19'))
+    state.votedFor = x.wrote(337, null)
+    state.committed = x.wrote(338, state.term)
+    x.become(339, 'Follower')
+    x.arm(again, delay(int(3 * config.timeout, 'spec/ticket/election.mu:159:28'), 'spec/ticket/election.mu:159:7'))
   } else if (x.asked(
-    339,
-    subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:152:48') > size(members(x)),
+    340,
+    subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), 'spec/ticket/election.mu:160:48') > size(members(x)),
   )) {
     win(x)
   }
 }
 
-/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu:162) */
+/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu:170) */
 function onVoteForInFollower(
   x: TicketWork,
   { leader: choice, term: theirs, incarnation }: VoteFor,
@@ -1416,16 +1417,16 @@ function onVoteForInFollower(
 ): void {
   const { state } = x
   // a successor of the sender may have the lease
-  if (!x.asked(340, isLatest(x, peer, incarnation))) return x.refuse(340)
+  if (!x.asked(341, isLatest(x, peer, incarnation))) return x.refuse(341)
   // the election is over
   if (!x.asked(
-    341,
+    342,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(341)
+  )) return x.refuse(342)
   loseOwner(x, 'StepDown')
 }
 
-/** spec/ticket/election.mu:174 */
+/** spec/ticket/election.mu:182 */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1434,34 +1435,34 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(342, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(343, ignoresStaleRejections(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('the rejection answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(343, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+      if (x.asked(344, ignoresStaleRejections(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
         x.ignore('the ticket was granted again after that revoke')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(344, owner === self)) {
+      if (x.asked(345, owner === self)) {
         // the peer names this site as the owner
-        if (!x.asked(345, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(345)
+        if (!x.asked(346, catchesUpOnTerm(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(346)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(346, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(347, ignoresStaleRejections(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('the peer has not yet received the release')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(347, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
+      if (x.asked(348, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
         x.ignore('the peer has missed the revoke')
         break matched
       }
@@ -1471,68 +1472,68 @@ function onRejectedInCandidate(
       break matched
     }
     if (owner === null) {
-      if (x.asked(348, result === 'YouOutdated')) {
-        x.become(349, 'Init')
+      if (x.asked(349, result === 'YouOutdated')) {
+        x.become(350, 'Init')
         resetForOwner(x, null)
-        state.revoked = x.wrote(350, true)
+        state.revoked = x.wrote(351, true)
         inquireLater(x)
-        state.lastOwned = x.wrote(351, Math.max(state.lastOwned, theirs))
+        state.lastOwned = x.wrote(352, Math.max(state.lastOwned, theirs))
         skipTo(x, theirs)
-        if (x.asked(352, state.granted)) {
+        if (x.asked(353, state.granted)) {
           writeGrant(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(353, 'Follower')
-        state.votedFor = x.wrote(354, null)
+        x.become(354, 'Follower')
+        state.votedFor = x.wrote(355, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:208:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), 'spec/ticket/election.mu:216:9', 0))
       }
       break matched
     }
-    unmatched('spec/ticket/election.mu:175:5')
+    unmatched('spec/ticket/election.mu:183:5')
   }
 }
 
 /**
  * The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:215)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:223)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
   // the rejection answers an earlier request
   if (!x.asked(
-    355,
+    356,
     catchesUpOnTerm(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
-  )) return x.refuse(355)
-  if (!x.asked(356, x.left('spec/ticket/election.mu:218:10', expires) > 0)) return x.refuse(356) // the lease is over
-  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:219:12'))
-  state.lastOwned = x.wrote(357, state.term)
+  )) return x.refuse(356)
+  if (!x.asked(357, x.left('spec/ticket/election.mu:226:10', expires) > 0)) return x.refuse(357) // the lease is over
+  skipTo(x, int(theirs + 1, 'spec/ticket/election.mu:227:12'))
+  state.lastOwned = x.wrote(358, state.term)
   sendHeartbeat(x)
 }
 
-/** spec/ticket/election.mu:245 */
+/** spec/ticket/election.mu:253 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(358, !isSite(x))) {
+  if (x.asked(359, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(359, isSilent(x))) {
+  } else if (x.asked(360, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(360, state.leader !== null || state.revoking)) {
+  } else if (x.asked(361, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(361, !mayOwn(x, self))) {
+  } else if (x.asked(362, !mayOwn(x, self))) {
     x.emit(MembersUnsettled$({ kind: 'MembersUnsettled' }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(362, immediate && discountsBlankMembers(x))
-    if (x.asked(363, immediate)) {
+    state.forced = x.wrote(363, immediate && discountsBlankMembers(x))
+    if (x.asked(364, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '190:18'), 'spec/ticket/election.mu:261:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '190:18'), 'spec/ticket/election.mu:269:9'))
     }
-    if (x.asked(364, state.phase !== 'Candidate')) {
+    if (x.asked(365, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
@@ -1541,17 +1542,17 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
 /** spec/ticket/ticket.mu:314 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(365, int(2 * mine(x), '315:8') > size(members(x)))) {
+  if (x.asked(366, int(2 * mine(x), '315:8') > size(members(x)))) {
     win(x)
   } else {
     if (x.asked(
-      366,
+      367,
       int(2 * mine(x), '319:10') === size(state.votes) || skipsContestedTerms(x) && mine(x) < size(state.votes),
     )) {
-      state.committed = x.wrote(367, state.term)
+      state.committed = x.wrote(368, state.term)
     }
-    x.become(368, 'Follower')
-    state.votedFor = x.wrote(369, null)
+    x.become(369, 'Follower')
+    state.votedFor = x.wrote(370, null)
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '324:7', 0))
   }
 }
@@ -1559,11 +1560,11 @@ function onAgainInCandidate(x: TicketWork): void {
 /** spec/ticket/ticket.mu:352 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(370, state.leader === self)) {
+  if (x.asked(371, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(371, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(372, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
-  } else if (x.asked(372, config.floating && state.committed < 0)) {
+  } else if (x.asked(373, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(again, config.renewalFreq)
   } else {
@@ -1584,7 +1585,7 @@ function onAgainInLeader(x: TicketWork): void {
 
 /**
  * A blank member may have promised the lease of a file with longer times than its own.
- * (spec/ticket/electorate.mu:77)
+ * (spec/ticket/electorate.mu:83)
  */
 function outwaitLongerLeases(x: TicketWork, longest: number): void {
   const { state } = x
@@ -1593,17 +1594,17 @@ function outwaitLongerLeases(x: TicketWork, longest: number): void {
     amnesia,
     delay(
       int(
-        int(x.left('spec/ticket/electorate.mu:79:25', amnesia) + longest, 'spec/ticket/electorate.mu:79:25') -
+        int(x.left('spec/ticket/electorate.mu:85:25', amnesia) + longest, 'spec/ticket/electorate.mu:85:25') -
           state.promisedFor,
-        'spec/ticket/electorate.mu:79:25',
+        'spec/ticket/electorate.mu:85:25',
       ),
-      'spec/ticket/electorate.mu:79:5',
+      'spec/ticket/electorate.mu:85:5',
     ),
   )
   state.promisedFor = x.wrote(1, longest)
 }
 
-/** spec/ticket/electorate.mu:83 */
+/** spec/ticket/electorate.mu:89 */
 function recordLeaseVersion(x: TicketWork): void {
   const { state } = x
   if (!x.asked(2, state.electorate !== null)) return // the lease was renewed by the same members
@@ -2253,13 +2254,14 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     x.cancel(lost)
   }
   const own = ownOffer(x)
+  const told = has(state.armed, expires) ? null : own
   x.send(
     VoteFor$({
       kind: 'VoteFor',
       leader: state.votedFor,
       term: state.term,
-      offer: has(state.armed, expires) ? null : own,
-      incarnation: 0,
+      offer: told,
+      incarnation: told === null ? ownIncarnation(x) : 0,
     }),
     peer,
   )
@@ -2273,11 +2275,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/election.mu:226 */
+/** spec/ticket/election.mu:234 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(sites(x), keysOf(state.votes))
-  const waits = x.left('spec/ticket/election.mu:229:17', commit)
+  const waits = x.left('spec/ticket/election.mu:237:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
@@ -2294,7 +2296,7 @@ function win(x: TicketWork): void {
   state.committed = x.wrote(162, state.term)
   state.lastOwned = x.wrote(163, state.term)
   if (x.asked(164, !safe)) {
-    x.arm(commit, delay(waits, 'spec/ticket/election.mu:239:19'))
+    x.arm(commit, delay(waits, 'spec/ticket/election.mu:247:19'))
   }
   x.arm(
     expires,
@@ -2303,14 +2305,14 @@ function win(x: TicketWork): void {
         ? int(
             config.expire -
               div(
-                int(2 * config.expire, 'spec/ticket/election.mu:240:71'),
+                int(2 * config.expire, 'spec/ticket/election.mu:248:71'),
                 config.drift,
-                'spec/ticket/election.mu:240:71',
+                'spec/ticket/election.mu:248:71',
               ),
-            'spec/ticket/election.mu:240:55',
+            'spec/ticket/election.mu:248:55',
           )
         : config.expire,
-      'spec/ticket/election.mu:240:5',
+      'spec/ticket/election.mu:248:5',
     ),
   )
   sendHeartbeat(x)
@@ -2656,8 +2658,19 @@ function mayStand(x: TicketReading, why: Reason): boolean {
 }
 
 /**
- * Whether a message is from the latest process of its sender. A process without stored state may reuse the terms of an earlier one.
+ * A site that has only its own file waits for a voter's statement, which may cast doubt on that file.
  * (spec/ticket/electorate.mu:34)
+ */
+function countsVote(x: TicketReading, peer: NodeId, incarnation: number): boolean {
+  const { state } = x
+  const it = state.electorate
+  if (it === null) return true
+  return it.basis === 'Shared' || state.forced || it.basis === 'OwnFile' && isLatest(x, peer, incarnation)
+}
+
+/**
+ * Whether a message is from the latest process of its sender. A process without stored state may reuse the terms of an earlier one.
+ * (spec/ticket/electorate.mu:40)
  */
 function isLatest(x: TicketReading, peer: NodeId, incarnation: number): boolean {
   const { state } = x
@@ -2667,7 +2680,7 @@ function isLatest(x: TicketReading, peer: NodeId, incarnation: number): boolean 
 
 /**
  * Whether the sender of a heartbeat has this member's list, or a later one. A sender that reports nothing has to be trusted.
- * (spec/ticket/electorate.mu:38)
+ * (spec/ticket/electorate.mu:44)
  */
 function countsSameVotes(x: TicketReading, peer: NodeId, incarnation: number): boolean {
   return isLatest(x, peer, incarnation) && given(known(x, peer), it => it !== null ? it.hasList : true)
@@ -2675,7 +2688,7 @@ function countsSameVotes(x: TicketReading, peer: NodeId, incarnation: number): b
 
 /**
  * A promise covers the owner's times, if they are longer than those in this member's file.
- * (spec/ticket/electorate.mu:42)
+ * (spec/ticket/electorate.mu:48)
  */
 function stopTimeOf(x: TicketReading, owner: NodeId): number {
   const { config } = x
@@ -2684,7 +2697,7 @@ function stopTimeOf(x: TicketReading, owner: NodeId): number {
   return config.acquireAfter
 }
 
-/** spec/ticket/electorate.mu:44 */
+/** spec/ticket/electorate.mu:50 */
 function leaseOf(x: TicketReading, owner: NodeId, validFor: number): number {
   const it = known(x, owner)
   if (it !== null) return Math.max(it.expire, plausible(x, validFor, owner))
@@ -2693,7 +2706,7 @@ function leaseOf(x: TicketReading, owner: NodeId, validFor: number): number {
 
 /**
  * booth's wire has seconds or milliseconds, depending on the file. A peer with the other unit must not bind this member for a
- * thousand leases. (spec/ticket/electorate.mu:48)
+ * thousand leases. (spec/ticket/electorate.mu:54)
  */
 function plausible(x: TicketReading, validFor: number, source: NodeId): number {
   const it = known(x, source)
@@ -2701,7 +2714,7 @@ function plausible(x: TicketReading, validFor: number, source: NodeId): number {
     if (it.hasOtherUnit) {
       return Math.min(
         validFor,
-        int(it.expire + int(2 * it.acquireAfter, 'spec/ticket/electorate.mu:49:85'), 'spec/ticket/electorate.mu:49:73'),
+        int(it.expire + int(2 * it.acquireAfter, 'spec/ticket/electorate.mu:55:85'), 'spec/ticket/electorate.mu:55:73'),
       )
     }
   }
@@ -2712,7 +2725,7 @@ function plausible(x: TicketReading, validFor: number, source: NodeId): number {
 
 /**
  * A term in which the owner had a lease after this member started. A model's member that never loses its state needs no evidence.
- * (spec/ticket/electorate.mu:52)
+ * (spec/ticket/electorate.mu:58)
  */
 function termOwnedSinceStart(x: TicketReading, owner: NodeId): number | null {
   const { config, state } = x
@@ -2721,7 +2734,7 @@ function termOwnedSinceStart(x: TicketReading, owner: NodeId): number | null {
   return state.electorate === null && !config.volatile && !config.floating ? state.term : null
 }
 
-/** spec/ticket/electorate.mu:93 */
+/** spec/ticket/electorate.mu:99 */
 function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
   const { state } = x
   return LeaseFacts$({
@@ -2847,7 +2860,7 @@ function knownTerm(x: TicketReading): number {
 
 /**
  * The members whose votes a candidate awaits until the election timeout, even if it has a majority.
- * (spec/ticket/election.mu:158)
+ * (spec/ticket/election.mu:166)
  */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { self, state } = x
@@ -2856,7 +2869,7 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(sites(x), setOf<NodeId>([state.former ?? self]))
 }
 
-/** The number of votes for this site. (spec/ticket/election.mu:172) */
+/** The number of votes for this site. (spec/ticket/election.mu:180) */
 function mine(x: TicketReading): number {
   const { self, state } = x
   return size(
@@ -2930,11 +2943,11 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sitesOfTicket: readonly Site[] = [
-  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 78, column: 10, text: 'armed(restartWait) and longest > promisedFor', reason: 'the wait covers every lease' },
-  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 80, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
-  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 84, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
-  /* 3 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 84, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
-  /* 4 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 85, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
+  /* 0 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 84, column: 10, text: 'armed(restartWait) and longest > promisedFor', reason: 'the wait covers every lease' },
+  /* 1 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 86, column: 5, text: 'promisedFor := longest', field: 'promisedFor' },
+  /* 2 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 90, column: 10, text: 'electorate is Some(it) and leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 3 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 90, column: 37, text: 'leaseVersion != it.version', reason: 'the lease was renewed by the same members' },
+  /* 4 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 91, column: 5, text: 'leaseVersion := it.version', field: 'leaseVersion' },
   /* 5 */ { kind: 'assign', file, line: 257, column: 5, text: 'leader := None', field: 'leader' },
   /* 6 */ { kind: 'assign', file, line: 258, column: 5, text: 'term := 0', field: 'term' },
   /* 7 */ { kind: 'assign', file, line: 259, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
@@ -3084,17 +3097,17 @@ const sitesOfTicket: readonly Site[] = [
   /* 151 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 126, column: 8, text: 'votesOncePerTerm() and theirs > votedTerm and votedFor == Some(peer)' },
   /* 152 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 127, column: 8, text: 'not armed(expires)' },
   /* 153 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 128, column: 7, text: 'leader := None', field: 'leader' },
-  /* 154 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 134, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
-  /* 155 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 135, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
-  /* 156 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 136, column: 5, text: 'become Follower', field: 'phase' },
-  /* 157 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 138, column: 8, text: 'isSite()' },
-  /* 158 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 232, column: 8, text: 'votesOncePerTerm()' },
-  /* 159 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 233, column: 5, text: 'become Leader', field: 'phase' },
-  /* 160 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 235, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 161 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 236, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 162 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 237, column: 5, text: 'committed := term', field: 'committed' },
-  /* 163 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 238, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 164 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 239, column: 8, text: 'not safe' },
+  /* 154 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 141, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'this member has no election of its own to postpone' },
+  /* 155 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'not armed(expires)', reason: 'the owner is reacquiring the ticket' },
+  /* 156 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 143, column: 5, text: 'become Follower', field: 'phase' },
+  /* 157 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 145, column: 8, text: 'isSite()' },
+  /* 158 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 240, column: 8, text: 'votesOncePerTerm()' },
+  /* 159 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 241, column: 5, text: 'become Leader', field: 'phase' },
+  /* 160 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 243, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 161 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 244, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 162 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 245, column: 5, text: 'committed := term', field: 'committed' },
+  /* 163 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 246, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 164 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 247, column: 8, text: 'not safe' },
   /* 165 */ { kind: 'assign', file, line: 330, column: 5, text: 'asked := Some(request)', field: 'asked' },
   /* 166 */ { kind: 'assign', file, line: 331, column: 5, text: 'acked := { self }', field: 'acked' },
   /* 167 */ { kind: 'assign', file, line: 332, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
@@ -3105,16 +3118,16 @@ const sitesOfTicket: readonly Site[] = [
   /* 172 */ { kind: 'assign', file, line: 375, column: 7, text: 'asked := None', field: 'asked' },
   /* 173 */ { kind: 'if', file, line: 377, column: 10, text: 'request == OfHeartbeat' },
   /* 174 */ { kind: 'if', file, line: 379, column: 17, text: 'request == OfRevoke and revoking' },
-  /* 175 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 60, column: 8, text: 'electorate == None' },
-  /* 176 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 60, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
-  /* 177 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 61, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
-  /* 178 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 64, column: 8, text: 'not mayOwn(self)' },
-  /* 179 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 64, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
-  /* 180 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 65, column: 8, text: 'grantWaits and mayStand(Admin)' },
-  /* 181 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 66, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
-  /* 182 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 67, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
-  /* 183 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 68, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
-  /* 184 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 70, column: 15, text: 'asked == Some(OfHeartbeat)' },
+  /* 175 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 66, column: 8, text: 'electorate == None' },
+  /* 176 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 66, column: 29, text: 'round := now.incarnation mod config.rounds', field: 'round' },
+  /* 177 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 67, column: 5, text: 'electorate := Some(now)', field: 'electorate' },
+  /* 178 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 70, column: 8, text: 'not mayOwn(self)' },
+  /* 179 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 70, column: 27, text: 'grantWaits := false', field: 'grantWaits' },
+  /* 180 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 71, column: 8, text: 'grantWaits and mayStand(Admin)' },
+  /* 181 */ { kind: 'when', file: 'spec/ticket/electorate.mu', line: 72, column: 10, text: 'phase == Leader', reason: 'only the owner counts acknowledgements' },
+  /* 182 */ { kind: 'assign', file: 'spec/ticket/electorate.mu', line: 73, column: 5, text: 'takers := takers & now.candidates', field: 'takers' },
+  /* 183 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 74, column: 8, text: 'now.version != before.version or now.voters != before.voters' },
+  /* 184 */ { kind: 'if', file: 'spec/ticket/electorate.mu', line: 76, column: 15, text: 'asked == Some(OfHeartbeat)' },
   /* 185 */ { kind: 'if', file, line: 232, column: 8, text: 'config.volatile or config.floating' },
   /* 186 */ { kind: 'when', file, line: 233, column: 10, text: 'not config.floating', reason: 'a floating member waits for the state in its cluster' },
   /* 187 */ { kind: 'if', file, line: 234, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
@@ -3262,47 +3275,48 @@ const sitesOfTicket: readonly Site[] = [
   /* 329 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 97, column: 15, text: 'owned and not givenAway' },
   /* 330 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 99, column: 15, text: 'theirs < knownTerm() or guardsPromisedTerm() and armed(expires) and theirs <= promisedTerm' },
   /* 331 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 101, column: 15, text: 'not armed(hold)' },
-  /* 332 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 142, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
-  /* 333 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 143, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 334 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 146, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 335 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 147, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 336 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 148, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 337 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 149, column: 7, text: 'committed := term', field: 'committed' },
-  /* 338 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 150, column: 7, text: 'become Follower', field: 'phase' },
-  /* 339 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 152, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 340 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 163, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
-  /* 341 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 164, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
-  /* 342 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 176, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
-  /* 343 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 179, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
-  /* 344 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 182, column: 23, text: 'one == self' },
-  /* 345 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 183, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
-  /* 346 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 188, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
-  /* 347 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 191, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 348 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 194, column: 18, text: 'result == YouOutdated' },
-  /* 349 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 195, column: 9, text: 'become Init', field: 'phase' },
-  /* 350 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 197, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 351 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 199, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 352 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 201, column: 12, text: 'granted' },
-  /* 353 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 205, column: 9, text: 'become Follower', field: 'phase' },
-  /* 354 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 206, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 355 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 216, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
-  /* 356 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 218, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 357 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 220, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 358 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 246, column: 8, text: 'not isSite()' },
-  /* 359 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 248, column: 15, text: 'isSilent()' },
-  /* 360 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 250, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 361 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 252, column: 15, text: 'not mayOwn(self)' },
-  /* 362 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 256, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
-  /* 363 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 257, column: 10, text: 'immediate' },
-  /* 364 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 263, column: 10, text: 'phase != Candidate' },
-  /* 365 */ { kind: 'if', file, line: 315, column: 8, text: '2 * mine() > size(members())' },
-  /* 366 */ { kind: 'if', file, line: 319, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
-  /* 367 */ { kind: 'assign', file, line: 320, column: 9, text: 'committed := term', field: 'committed' },
-  /* 368 */ { kind: 'assign', file, line: 322, column: 7, text: 'become Follower', field: 'phase' },
-  /* 369 */ { kind: 'assign', file, line: 323, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 370 */ { kind: 'if', file, line: 353, column: 8, text: 'leader == Some(self)' },
-  /* 371 */ { kind: 'if', file, line: 355, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 372 */ { kind: 'if', file, line: 358, column: 15, text: 'config.floating and committed < 0' },
+  /* 332 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 149, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'the vote is not for this election' },
+  /* 333 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 150, column: 10, text: 'countsVote(peer, incarnation)', reason: 'the voter may have another file' },
+  /* 334 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 151, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 335 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 154, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 336 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 155, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 337 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 156, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 338 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 157, column: 7, text: 'committed := term', field: 'committed' },
+  /* 339 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 158, column: 7, text: 'become Follower', field: 'phase' },
+  /* 340 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 160, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 341 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 171, column: 10, text: 'isLatest(peer, incarnation)', reason: 'a successor of the sender may have the lease' },
+  /* 342 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 172, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= promisedTerm', reason: 'the election is over' },
+  /* 343 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 184, column: 15, text: 'ignoresStaleRejections() and result == TermOutdated and theirs < term' },
+  /* 344 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 187, column: 18, text: 'ignoresStaleRejections() and result == YouOutdated and theirs < lastOwned' },
+  /* 345 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 190, column: 23, text: 'one == self' },
+  /* 346 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 191, column: 14, text: 'catchesUpOnTerm() and result == TermOutdated and theirs >= term', reason: 'the peer names this site as the owner' },
+  /* 347 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 196, column: 23, text: 'ignoresStaleRejections() and reason == StepDown and former == Some(one)' },
+  /* 348 */ { kind: 'where', file: 'spec/ticket/election.mu', line: 199, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 349 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 202, column: 18, text: 'result == YouOutdated' },
+  /* 350 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 203, column: 9, text: 'become Init', field: 'phase' },
+  /* 351 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 205, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 352 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 207, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 353 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 209, column: 12, text: 'granted' },
+  /* 354 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 213, column: 9, text: 'become Follower', field: 'phase' },
+  /* 355 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 214, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 356 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 224, column: 10, text: 'catchesUpOnTerm() and confirmed and result == TermOutdated and theirs >= term', reason: 'the rejection answers an earlier request' },
+  /* 357 */ { kind: 'when', file: 'spec/ticket/election.mu', line: 226, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 358 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 228, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 359 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 254, column: 8, text: 'not isSite()' },
+  /* 360 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 256, column: 15, text: 'isSilent()' },
+  /* 361 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 258, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 362 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 260, column: 15, text: 'not mayOwn(self)' },
+  /* 363 */ { kind: 'assign', file: 'spec/ticket/election.mu', line: 264, column: 7, text: 'forced := immediate and discountsBlankMembers()', field: 'forced' },
+  /* 364 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 265, column: 10, text: 'immediate' },
+  /* 365 */ { kind: 'if', file: 'spec/ticket/election.mu', line: 271, column: 10, text: 'phase != Candidate' },
+  /* 366 */ { kind: 'if', file, line: 315, column: 8, text: '2 * mine() > size(members())' },
+  /* 367 */ { kind: 'if', file, line: 319, column: 10, text: '2 * mine() == size(votes) or skipsContestedTerms() and mine() < size(votes)' },
+  /* 368 */ { kind: 'assign', file, line: 320, column: 9, text: 'committed := term', field: 'committed' },
+  /* 369 */ { kind: 'assign', file, line: 322, column: 7, text: 'become Follower', field: 'phase' },
+  /* 370 */ { kind: 'assign', file, line: 323, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 371 */ { kind: 'if', file, line: 353, column: 8, text: 'leader == Some(self)' },
+  /* 372 */ { kind: 'if', file, line: 355, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 373 */ { kind: 'if', file, line: 358, column: 15, text: 'config.floating and committed < 0' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -3414,7 +3428,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket/ticket',
-  hash: 'b527e1c28e86db883ab4a73182de06b24ecc17f89bbcf0c7e18749bf5f126e0d',
+  hash: '4c078910650a3e1b009c007af026a58a78d6a9c5d978c93785f473a9cae466c9',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -130,7 +130,14 @@ part of Ticket {
     }
     let own = ownOffer()
     // An owner that asks again is not outbid: only a fail-back takes the ticket from it.
-    send VoteFor(leader: votedFor, term: term, offer: if armed(expires) then None else own) to peer
+    let told = if armed(expires) then None else own
+    // An offer and an incarnation share a field of the wire.
+    send VoteFor(
+      leader: votedFor,
+      term: term,
+      offer: told,
+      incarnation: if told == None then ownIncarnation() else 0
+    ) to peer
     when phase == Follower or phase == Candidate and newer else "this member has no election of its own to postpone"
     when not armed(expires) else "the owner is reacquiring the ticket"
     become Follower
@@ -138,8 +145,9 @@ part of Ticket {
     if isSite() { arm retryTimeout }
   }
 
-  on VoteFor(leader: choice, term: theirs, offer: rival) from peer in Candidate {
+  on VoteFor(leader: choice, term: theirs, offer: rival, incarnation) from peer in Candidate {
     when choice is Some(_) and theirs == term else "the vote is not for this election"
+    when countsVote(peer, incarnation) else "the voter may have another file"
     votes := { peer: choice ?? peer } + votes
     let open = reason != Admin and not granted and not revoking and not isStopping() and mayOwn(peer)
     // The higher bidder may fail to reach a majority, so this site defers at most `retries` + 1 times.

@@ -30,6 +30,12 @@ part of Ticket {
       it.basis == Shared or forced or it.basis == OwnFile and lastOwned < 0 and (why == Admin or offer is Some(_))
   }
 
+  /// A site that has only its own file waits for a voter's statement, which may cast doubt on that file.
+  fn countsVote(peer: Node, incarnation: int): bool = match electorate {
+    None => true
+    Some(it) => it.basis == Shared or forced or it.basis == OwnFile and isLatest(peer, incarnation)
+  }
+
   /// Whether a message is from the latest process of its sender. A process without stored state may reuse the terms of an earlier one.
   fn isLatest(peer: Node, incarnation: int): bool =
     incarnation == 0 or if known(peer) is Some(it) then it.incarnation == incarnation else electorate == None

@@ -221,6 +221,19 @@ export const accepted: readonly Accepted[] = [
       ),
   },
   {
+    name: 'Pacemaker 3 refuses to delete a value that is not set',
+    covers: ({ kind, scenario, ours, theirs }) => {
+      const step = scenario.steps.at(-1)
+      return (
+        kind.endsWith(': exit code 0 instead of 105') &&
+        step?.do === 'command' &&
+        step.words.includes('-d') &&
+        ours.exit?.output === '' &&
+        ours.actions.size + theirs.actions.size === 0
+      )
+    },
+  },
+  {
     name: 'Muster refuses to move a clone that is active on several nodes',
     covers: difference => isRefused(difference, /^move: exit code 1 instead of 0/, 'is active on several nodes'),
   },

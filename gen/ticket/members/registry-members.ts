@@ -166,6 +166,8 @@ export interface RegistryMembersState {
   readonly settings: MemberSettings
   readonly inCluster: Agreement | null
   readonly actsForSite: boolean
+  /** The members of the file were changed while this member had no list. */
+  readonly wasEdited: boolean
   /** What the other members, `Ticket` and the host were last told. */
   readonly stated: Statement | null
   readonly published: Electorate | null
@@ -211,6 +213,7 @@ function fresh({ config }: RegistryMembersGiven): RegistryMembersState {
     }),
     inCluster: null,
     actsForSite: !config.storesInCluster,
+    wasEdited: false,
     stated: null,
     published: null,
     contacts: emptyMap<NodeId, string>(),
@@ -235,6 +238,7 @@ function copy(state: RegistryMembersState): Open<RegistryMembersState> {
     settings: state.settings,
     inCluster: state.inCluster,
     actsForSite: state.actsForSite,
+    wasEdited: state.wasEdited,
     stated: state.stated,
     published: state.published,
     contacts: state.contacts,
@@ -271,23 +275,23 @@ function react(name: string): Reaction<RegistryMembersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/members/registry-members.mu:60 */
+/** spec/ticket/members/registry-members.mu:62 */
 function onMemberStarted(
   x: RegistryMembersWork,
   { settings: given2, incarnation, restored, wasInUse, sibling, isAdded }: MemberStarted,
 ): void {
   const { config, state } = x
-  state.settings = x.wrote(41, given2)
-  state.ownProcess = x.wrote(42, incarnation)
-  state.agreement = x.wrote(43, restored ?? state.agreement)
-  if (x.asked(44, config.storesInCluster)) {
-    state.inCluster = x.wrote(45, restored)
+  state.settings = x.wrote(42, given2)
+  state.ownProcess = x.wrote(43, incarnation)
+  state.agreement = x.wrote(44, restored ?? state.agreement)
+  if (x.asked(45, config.storesInCluster)) {
+    state.inCluster = x.wrote(46, restored)
   }
-  if (x.asked(46, wasInUse)) {
+  if (x.asked(47, wasInUse)) {
     found(x, firstVersion, state.settings.members)
   }
   if (sibling !== null) {
-    if (x.asked(47, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
+    if (x.asked(48, isAdded && isAgreed(x) && !same(state.agreement.members, sibling))) {
       adopt(x, tentativeVersion, sibling)
     }
     found(x, tentativeVersion, sibling)
@@ -295,31 +299,34 @@ function onMemberStarted(
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:74 */
+/** spec/ticket/members/registry-members.mu:76 */
 function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: SettingsReloaded): void {
   const { state } = x
-  state.settings = x.wrote(48, given2)
-  state.mayPropose = x.wrote(49, true)
+  if (x.asked(49, agreesOnList(given2) && !isAgreed(x) && !same(given2.members, state.settings.members))) {
+    state.wasEdited = x.wrote(50, true)
+  }
+  state.settings = x.wrote(51, given2)
+  state.mayPropose = x.wrote(52, true)
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:79 */
+/** spec/ticket/members/registry-members.mu:84 */
 function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: AgreementStored): void {
   const { state } = x
-  state.inCluster = x.wrote(50, stored)
+  state.inCluster = x.wrote(53, stored)
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:83 */
+/** spec/ticket/members/registry-members.mu:88 */
 function onStanding(x: RegistryMembersWork, { principal }: Standing): void {
   const { state } = x
-  if (!x.asked(51, principal !== state.actsForSite)) return x.refuse(51) // nothing has changed
-  state.actsForSite = x.wrote(52, principal)
-  state.polled = x.wrote(53, keysOf(state.contacts))
+  if (!x.asked(54, principal !== state.actsForSite)) return x.refuse(54) // nothing has changed
+  state.actsForSite = x.wrote(55, principal)
+  state.polled = x.wrote(56, keysOf(state.contacts))
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:89 */
+/** spec/ticket/members/registry-members.mu:94 */
 function onElected(x: RegistryMembersWork): void {
   const { state } = x
   found(x, tentativeVersion, state.settings.members)
@@ -328,7 +335,7 @@ function onElected(x: RegistryMembersWork): void {
 
 /**
  * The version skips one, which the absent members may have chosen.
- * (spec/ticket/members/registry-members.mu:95)
+ * (spec/ticket/members/registry-members.mu:100)
  */
 function onForceMembers(x: RegistryMembersWork): void {
   const { state } = x
@@ -336,7 +343,7 @@ function onForceMembers(x: RegistryMembersWork): void {
   const isDue = agreesOnList(state.settings) &&
     (!same(state.agreement.members, state.settings.members) ||
       state.statements.values.some(it => !same(it.agreement.members, state.settings.members)))
-  if (x.asked(54, isDue && size(missing) === 0)) {
+  if (x.asked(57, isDue && size(missing) === 0)) {
     adopt(
       x,
       int(
@@ -345,10 +352,10 @@ function onForceMembers(x: RegistryMembersWork): void {
             List.of<number>(state.agreement.version),
             new List<number>(state.statements.values.map(it2 => it2.agreement.version)),
           ),
-          '103:13',
+          '108:13',
         ) +
           2,
-        '103:13',
+        '108:13',
       ),
       state.settings.members,
     )
@@ -357,25 +364,25 @@ function onForceMembers(x: RegistryMembersWork): void {
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:128 */
+/** spec/ticket/members/registry-members.mu:134 */
 function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
   const { state } = x
   learnList(x)
-  if (x.asked(55, isAgreed(x) && state.actsForSite)) {
+  if (x.asked(58, isAgreed(x) && state.actsForSite)) {
     takePartInBallot(x, facts)
   }
   publish(x, facts)
   // nothing has changed for the election
-  if (!x.asked(56, !same(state.published, electorateNow(x)))) return x.refuse(56)
-  state.published = x.wrote(57, electorateNow(x))
+  if (!x.asked(59, !same(state.published, electorateNow(x)))) return x.refuse(59)
+  state.published = x.wrote(60, electorateNow(x))
   x.emit(ElectorateChanged$({ kind: 'ElectorateChanged', electorate: electorateNow(x) }))
 }
 
 /** spec/ticket/members/sessions.mu:28 */
 function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(58, has(keysOf(state.contacts), peer))) return x.refuse(58) // the sender is no member
-  state.owed = x.wrote(59, union(state.owed, setOf<NodeId>([peer])))
+  if (!x.asked(61, has(keysOf(state.contacts), peer))) return x.refuse(61) // the sender is no member
+  state.owed = x.wrote(62, union(state.owed, setOf<NodeId>([peer])))
   askPeer(x, peer)
 }
 
@@ -387,32 +394,32 @@ function onMemberStatement(
 ): void {
   const { self, state } = x
   // the sender is no other member
-  if (!x.asked(60, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(60)
-  state.echoes = x.wrote(61, put(state.echoes, peer, challenge))
+  if (!x.asked(63, has(keysOf(state.contacts), peer) && peer !== self)) return x.refuse(63)
+  state.echoes = x.wrote(64, put(state.echoes, peer, challenge))
   const isKnown = get(state.processes, peer) === challenge.incarnation
   const isFresh: boolean = echo !== null
     ? same(echo, challengeTo(x, peer)) || isKnown && echo.incarnation === state.ownProcess
     : false
-  if (x.asked(62, !isFresh)) {
-    state.polled = x.wrote(63, union(state.polled, setOf<NodeId>([peer])))
+  if (x.asked(65, !isFresh)) {
+    state.polled = x.wrote(66, union(state.polled, setOf<NodeId>([peer])))
   } else if (x.asked(
-    64,
+    67,
     !isKnown ||
       statement.agreement.version >=
         valueAt(state.statements, peer, 'spec/ticket/members/sessions.mu:42:61').agreement.version,
   )) {
-    if (x.asked(65, !isKnown)) {
+    if (x.asked(68, !isKnown)) {
       state.sessions = x.wrote(
-        66,
+        69,
         put(state.sessions, peer, int(challengeTo(x, peer).count + 1, 'spec/ticket/members/sessions.mu:43:42')),
       )
     }
-    state.processes = x.wrote(67, put(state.processes, peer, challenge.incarnation))
-    state.statements = x.wrote(68, put(state.statements, peer, statement))
-    state.unversioned = x.wrote(69, without(state.unversioned, setOf<NodeId>([peer])))
+    state.processes = x.wrote(70, put(state.processes, peer, challenge.incarnation))
+    state.statements = x.wrote(71, put(state.statements, peer, statement))
+    state.unversioned = x.wrote(72, without(state.unversioned, setOf<NodeId>([peer])))
   }
-  if (x.asked(70, asks)) {
-    state.owed = x.wrote(71, union(state.owed, setOf<NodeId>([peer])))
+  if (x.asked(73, asks)) {
+    state.owed = x.wrote(74, union(state.owed, setOf<NodeId>([peer])))
   }
   review(x)
 }
@@ -425,8 +432,8 @@ function onMyIndex(x: RegistryMembersWork, { incarnation }: MyIndex, peer: NodeI
 /** spec/ticket/members/sessions.mu:54 */
 function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(72, has(keysOf(state.contacts), peer))) return x.refuse(72) // the sender is no member
-  if (x.asked(73, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
+  if (!x.asked(75, has(keysOf(state.contacts), peer))) return x.refuse(75) // the sender is no member
+  if (x.asked(76, incarnation === 0 && agreesOnList(state.settings) && !isAgreed(x))) {
     found(x, firstVersion, state.settings.members)
     review(x)
   }
@@ -436,12 +443,12 @@ function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: N
 /** spec/ticket/members/sessions.mu:91 */
 function onRestate(x: RegistryMembersWork): void {
   const { state } = x
-  state.polled = x.wrote(74, without(keysOf(state.contacts), state.unversioned))
-  state.mayPropose = x.wrote(75, true)
+  state.polled = x.wrote(77, without(keysOf(state.contacts), state.unversioned))
+  state.mayPropose = x.wrote(78, true)
   review(x)
 }
 
-/** Stores a first list. (spec/ticket/members/registry-members.mu:112) */
+/** Stores a first list. (spec/ticket/members/registry-members.mu:117) */
 function found(x: RegistryMembersWork, version: number, members: SortedMap<NodeId, Seat>): void {
   const { state } = x
   // there is a list, or none is needed
@@ -449,21 +456,22 @@ function found(x: RegistryMembersWork, version: number, members: SortedMap<NodeI
   adopt(x, version, members)
 }
 
-/** spec/ticket/members/registry-members.mu:117 */
+/** spec/ticket/members/registry-members.mu:122 */
 function adopt(x: RegistryMembersWork, version: number, members: SortedMap<NodeId, Seat>): void {
   const { state } = x
   state.agreement = x.wrote(1, Agreement$({ version, members, promised: null, accepted: null }))
-  state.mayPropose = x.wrote(2, true)
+  state.wasEdited = x.wrote(2, false)
+  state.mayPropose = x.wrote(3, true)
 }
 
 /**
  * Acts on all that is known. The state of the lease is read first, in the same step.
- * (spec/ticket/members/registry-members.mu:123)
+ * (spec/ticket/members/registry-members.mu:129)
  */
 function review(x: RegistryMembersWork): void {
   const { state } = x
-  if (!x.asked(3, isStarted(x))) return // the host has not given the settings yet
-  if (x.asked(4, agreesOnList(state.settings))) {
+  if (!x.asked(4, isStarted(x))) return // the host has not given the settings yet
+  if (x.asked(5, agreesOnList(state.settings))) {
     x.emit(CheckLease$({ kind: 'CheckLease' }))
   } else {
     publish(x, LeaseFacts$({ promisee: null, blank: false, ownedTerm: null, version: null }))
@@ -472,7 +480,7 @@ function review(x: RegistryMembersWork): void {
 
 /**
  * Two lists have the same version only if they were founded apart. The operator then chooses one, by the file.
- * (spec/ticket/members/registry-members.mu:138)
+ * (spec/ticket/members/registry-members.mu:144)
  */
 function learnList(x: RegistryMembersWork): void {
   const { state } = x
@@ -484,25 +492,25 @@ function learnList(x: RegistryMembersWork): void {
       theirs.version === state.agreement.version &&
       !same(theirs.members, state.agreement.members) &&
       same(theirs.members, state.settings.members)
-    if (x.asked(5, isLater || isChosen)) {
+    if (x.asked(6, isLater || isChosen)) {
       adopt(x, theirs.version, theirs.members)
     }
   }
-  if (x.asked(6, subset(keysOf(state.settings.members), sharingFile(x)))) {
+  if (x.asked(7, subset(keysOf(state.settings.members), sharingFile(x)))) {
     found(x, firstVersion, state.settings.members)
   }
 }
 
-/** spec/ticket/members/registry-members.mu:152 */
+/** spec/ticket/members/registry-members.mu:158 */
 function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { self, state } = x
   const addresses = mapValues(merge(inForce(x).members, state.settings.members), seat => seat.address)
   const added = without(keysOf(addresses), keysOf(state.contacts))
-  if (x.asked(7, !same(addresses, state.contacts))) {
+  if (x.asked(8, !same(addresses, state.contacts))) {
     x.emit(ContactsChanged$({ kind: 'ContactsChanged', addresses }))
   }
   sendStatement(x, statementWith(x, facts), added)
-  state.contacts = x.wrote(8, addresses)
+  state.contacts = x.wrote(9, addresses)
   forgetStrangers(x)
   scheduleRepeat(
     x,
@@ -522,19 +530,19 @@ function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
  */
 function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void {
   const { state } = x
-  if (!x.asked(9, has(keysOf(state.contacts), peer))) return // the sender is no member
+  if (!x.asked(10, has(keysOf(state.contacts), peer))) return // the sender is no member
   const it = get(state.statements, peer)
   matched: {
     if (it === null) {
-      if (x.asked(10, incarnation !== 0)) {
+      if (x.asked(11, incarnation !== 0)) {
         askPeer(x, peer)
         break matched
       }
     }
     if (it !== null) {
-      if (x.asked(11, incarnation !== 0)) {
+      if (x.asked(12, incarnation !== 0)) {
         if (x.asked(
-          12,
+          13,
           valueAt(state.processes, peer, 'spec/ticket/members/sessions.mu:70:12') !== incarnation ||
             agreesOnList(state.settings) && !knownPeer(x, peer, it).hasList,
         )) {
@@ -544,17 +552,17 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
       }
     }
     if (it !== null) {
-      if (x.asked(13, !agreesOnList(it.settings))) {
+      if (x.asked(14, !agreesOnList(it.settings))) {
         // such a member names no incarnation
         break matched
       }
     }
     {
-      if (!x.asked(14, !has(state.unversioned, peer))) return // it is known to make no statement
-      state.unversioned = x.wrote(15, union(state.unversioned, setOf<NodeId>([peer])))
-      state.statements = x.wrote(16, dropKeys(state.statements, setOf<NodeId>([peer])))
-      state.processes = x.wrote(17, dropKeys(state.processes, setOf<NodeId>([peer])))
-      state.echoes = x.wrote(18, dropKeys(state.echoes, setOf<NodeId>([peer])))
+      if (!x.asked(15, !has(state.unversioned, peer))) return // it is known to make no statement
+      state.unversioned = x.wrote(16, union(state.unversioned, setOf<NodeId>([peer])))
+      state.statements = x.wrote(17, dropKeys(state.statements, setOf<NodeId>([peer])))
+      state.processes = x.wrote(18, dropKeys(state.processes, setOf<NodeId>([peer])))
+      state.echoes = x.wrote(19, dropKeys(state.echoes, setOf<NodeId>([peer])))
       askPeer(x, peer)
       break matched
     }
@@ -564,17 +572,17 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
 /** spec/ticket/members/sessions.mu:86 */
 function askPeer(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
-  state.polled = x.wrote(19, union(state.polled, setOf<NodeId>([peer])))
+  state.polled = x.wrote(20, union(state.polled, setOf<NodeId>([peer])))
   review(x)
 }
 
 /** spec/ticket/members/sessions.mu:97 */
 function scheduleRepeat(x: RegistryMembersWork, busy: boolean): void {
   const { config, state } = x
-  if (x.asked(20, busy && !state.isBusy || !has(state.armed, restate))) {
+  if (x.asked(21, busy && !state.isBusy || !has(state.armed, restate))) {
     x.arm(restate, delay(busy ? config.busyInterval : config.idleInterval, 'spec/ticket/members/sessions.mu:99:7'))
   }
-  state.isBusy = x.wrote(21, busy)
+  state.isBusy = x.wrote(22, busy)
 }
 
 /** spec/ticket/members/sessions.mu:104 */
@@ -585,10 +593,10 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
     state.owed,
     same(state.stated, own) ? intersect(keysOf(state.echoes), asked) : keysOf(state.echoes),
   )
-  state.stated = x.wrote(22, own)
-  state.owed = x.wrote(23, emptySet<NodeId>())
-  state.polled = x.wrote(24, emptySet<NodeId>())
-  if (!x.asked(25, state.actsForSite)) return // another partition may act for this site
+  state.stated = x.wrote(23, own)
+  state.owed = x.wrote(24, emptySet<NodeId>())
+  state.polled = x.wrote(25, emptySet<NodeId>())
+  if (!x.asked(26, state.actsForSite)) return // another partition may act for this site
   for (const peer of told.items) {
     x.send(
       MemberStatement$({
@@ -601,7 +609,7 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
       peer,
     )
   }
-  if (x.asked(26, !subset(asked, told))) {
+  if (x.asked(27, !subset(asked, told))) {
     x.send(AskStatement$({ kind: 'AskStatement' }), without(asked, told))
   }
 }
@@ -609,17 +617,17 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
 /** spec/ticket/members/sessions.mu:122 */
 function forgetStrangers(x: RegistryMembersWork): void {
   const { state } = x
-  state.statements = x.wrote(27, keepKeys(state.statements, keysOf(state.contacts)))
-  state.processes = x.wrote(28, keepKeys(state.processes, keysOf(state.contacts)))
-  state.echoes = x.wrote(29, keepKeys(state.echoes, keysOf(state.contacts)))
-  state.unversioned = x.wrote(30, intersect(state.unversioned, keysOf(state.contacts)))
+  state.statements = x.wrote(28, keepKeys(state.statements, keysOf(state.contacts)))
+  state.processes = x.wrote(29, keepKeys(state.processes, keysOf(state.contacts)))
+  state.echoes = x.wrote(30, keepKeys(state.echoes, keysOf(state.contacts)))
+  state.unversioned = x.wrote(31, intersect(state.unversioned, keysOf(state.contacts)))
 }
 
 /** spec/ticket/members/ballots.mu:33 */
 function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { state } = x
   state.agreement = x.wrote(
-    31,
+    32,
     alter(state.agreement, {
       promised: highest(
         concat(
@@ -631,7 +639,7 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   )
   const earlier = highest(new List<Ballot | null>(current(x, facts).values.map(it2 => it2.agreement.accepted)))
   propose(x, earlier !== null ? earlier.members : wantedStep(x, facts))
-  if (!x.asked(32, state.agreement.promised !== null)) return // no change is in progress
+  if (!x.asked(33, state.agreement.promised !== null)) return // no change is in progress
   const ballot = state.agreement.promised
   if (ballot !== null) {
     const isPrepared = isQuorum(
@@ -639,10 +647,10 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
       setOf<NodeId>(pairs(binding(x, facts)).filter(([n, it3]) => same(it3.promised, ballot)).map(([n, it3]) => n)),
     ) &&
       same((earlier ?? ballot).members, ballot.members)
-    if (x.asked(33, (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts))) {
-      state.agreement = x.wrote(34, alter(state.agreement, { accepted: ballot }))
+    if (x.asked(34, (isPrepared || same(earlier, ballot)) && mayAccept(x, ballot, facts))) {
+      state.agreement = x.wrote(35, alter(state.agreement, { accepted: ballot }))
     }
-    if (x.asked(35, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
+    if (x.asked(36, isQuorum(x, acceptorsOf(x, ballot, facts)))) {
       adopt(x, int(state.agreement.version + 1, 'spec/ticket/members/ballots.mu:45:53'), ballot.members)
     }
   } else {}
@@ -651,32 +659,32 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
 /** spec/ticket/members/ballots.mu:55 */
 function propose(x: RegistryMembersWork, next: SortedMap<NodeId, Seat> | null): void {
   const { state } = x
-  if (!x.asked(36, next !== null)) return // there is nothing to propose, or a ballot has just begun
+  if (!x.asked(37, next !== null)) return // there is nothing to propose, or a ballot has just begun
   if (next !== null) {
-    if (!x.asked(37, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
+    if (!x.asked(38, state.mayPropose)) return // there is nothing to propose, or a ballot has just begun
     const before2 = state.agreement.promised ?? Ballot$({ number: 0, members: emptyMap<NodeId, Seat>() })
-    if (!x.asked(38, !same(before2.members, next))) return // that list is being voted on
+    if (!x.asked(39, !same(before2.members, next))) return // that list is being voted on
     state.agreement = x.wrote(
-      39,
+      40,
       alter(state.agreement, {
         promised: Ballot$({ number: int(before2.number + 1, 'spec/ticket/members/ballots.mu:59:47'), members: next }),
       }),
     )
-    state.mayPropose = x.wrote(40, false)
+    state.mayPropose = x.wrote(41, false)
   } else {}
 }
 
-/** spec/ticket/members/registry-members.mu:47 */
+/** spec/ticket/members/registry-members.mu:49 */
 function isStarted({ state }: RegistryMembersReading): boolean {
   return size(state.settings.members) !== 0
 }
 
-/** spec/ticket/members/registry-members.mu:48 */
+/** spec/ticket/members/registry-members.mu:50 */
 function isAgreed({ state }: RegistryMembersReading): boolean {
   return agreesOnList(state.settings) && state.agreement.version !== noVersion
 }
 
-/** spec/ticket/members/registry-members.mu:49 */
+/** spec/ticket/members/registry-members.mu:51 */
 function inForce(x: RegistryMembersReading): Agreement {
   const { state } = x
   return isAgreed(x)
@@ -684,7 +692,7 @@ function inForce(x: RegistryMembersReading): Agreement {
     : Agreement$({ version: noVersion, members: state.settings.members, promised: null, accepted: null })
 }
 
-/** spec/ticket/members/registry-members.mu:51 */
+/** spec/ticket/members/registry-members.mu:53 */
 function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement {
   const { config, state } = x
   return Statement$({
@@ -696,7 +704,7 @@ function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement 
   })
 }
 
-/** spec/ticket/members/registry-members.mu:109 */
+/** spec/ticket/members/registry-members.mu:114 */
 function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId> {
   return union(
     setOf<NodeId>([self]),
@@ -708,7 +716,7 @@ function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId>
   )
 }
 
-/** spec/ticket/members/registry-members.mu:166 */
+/** spec/ticket/members/registry-members.mu:172 */
 function electorateNow(x: RegistryMembersReading): Electorate {
   const { state } = x
   const members = inForce(x).members
@@ -729,7 +737,8 @@ function electorateNow(x: RegistryMembersReading): Electorate {
 /**
  * A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
  * begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
- * (spec/ticket/members/registry-members.mu:182)
+ * An edit, or a member with another file, shows that the members are changing, so such a registry may exist too.
+ * (spec/ticket/members/registry-members.mu:189)
  */
 function basis(x: RegistryMembersReading): Basis {
   const { state } = x
@@ -739,14 +748,19 @@ function basis(x: RegistryMembersReading): Basis {
         ? 'Doubtful'
         : state.statements.values.some(it => !it.settings.registry)
             ? 'Shared'
-            : size(state.settings.members) > 3 ? 'Doubtful' : 'OwnFile'
+            : size(state.settings.members) > 3
+                ? 'Doubtful'
+                : state.wasEdited ||
+                    meets(keysOf(state.settings.members), without(keysOf(state.statements), sharingFile(x)))
+                    ? 'Doubtful'
+                    : 'OwnFile'
 }
 
-/** spec/ticket/members/registry-members.mu:189 */
+/** spec/ticket/members/registry-members.mu:197 */
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
-    incarnation: valueAt(state.processes, peer, '191:20'),
+    incarnation: valueAt(state.processes, peer, '199:20'),
     hasList: agreesOnList(it.settings)
       ? isAgreed(x) && hasSameList(it.agreement, state.agreement)
       : same(it.settings.members, inForce(x).members),
@@ -848,82 +862,85 @@ const settings: Settings<RegistryMembersConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 113, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
-  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
-  /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 3 */ { kind: 'when', file, line: 124, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
-  /* 4 */ { kind: 'if', file, line: 125, column: 8, text: 'agreesOnList(settings)' },
-  /* 5 */ { kind: 'if', file, line: 147, column: 10, text: 'isLater or isChosen' },
-  /* 6 */ { kind: 'if', file, line: 149, column: 8, text: 'keys(settings.members) subset sharingFile()' },
-  /* 7 */ { kind: 'if', file, line: 155, column: 8, text: 'addresses != contacts' },
-  /* 8 */ { kind: 'assign', file, line: 158, column: 5, text: 'contacts := addresses', field: 'contacts' },
-  /* 9 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 66, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 10 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 68, column: 18, text: 'incarnation != 0' },
-  /* 11 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 69, column: 22, text: 'incarnation != 0' },
-  /* 12 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 70, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
-  /* 13 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 74, column: 22, text: 'not agreesOnList(it.settings)' },
-  /* 14 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 76, column: 14, text: 'peer not in unversioned', reason: 'it is known to make no statement' },
-  /* 15 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 77, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
-  /* 16 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 78, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
-  /* 17 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 79, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
-  /* 18 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 80, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
-  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 87, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 20 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 98, column: 8, text: 'busy and not isBusy or not armed(restate)' },
-  /* 21 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 5, text: 'isBusy := busy', field: 'isBusy' },
-  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 107, column: 5, text: 'stated := Some(own)', field: 'stated' },
-  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 108, column: 5, text: 'owed := {}', field: 'owed' },
-  /* 24 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 109, column: 5, text: 'polled := {}', field: 'polled' },
-  /* 25 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 110, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
-  /* 26 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 119, column: 8, text: 'not asked subset told' },
-  /* 27 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 123, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
-  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 124, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
-  /* 29 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 125, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
-  /* 30 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 126, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
-  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
-  /* 32 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
-  /* 33 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts)' },
-  /* 34 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
-  /* 35 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
-  /* 36 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 37 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
-  /* 38 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
-  /* 39 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
-  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
-  /* 41 */ { kind: 'assign', file, line: 61, column: 5, text: 'settings := given', field: 'settings' },
-  /* 42 */ { kind: 'assign', file, line: 62, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
-  /* 43 */ { kind: 'assign', file, line: 63, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
-  /* 44 */ { kind: 'if', file, line: 64, column: 8, text: 'config.storesInCluster' },
-  /* 45 */ { kind: 'assign', file, line: 64, column: 33, text: 'inCluster := restored', field: 'inCluster' },
-  /* 46 */ { kind: 'if', file, line: 65, column: 8, text: 'wasInUse' },
-  /* 47 */ { kind: 'if', file, line: 67, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
-  /* 48 */ { kind: 'assign', file, line: 75, column: 5, text: 'settings := given', field: 'settings' },
-  /* 49 */ { kind: 'assign', file, line: 76, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
-  /* 50 */ { kind: 'assign', file, line: 80, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
-  /* 51 */ { kind: 'when', file, line: 84, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
-  /* 52 */ { kind: 'assign', file, line: 85, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
-  /* 53 */ { kind: 'assign', file, line: 86, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
-  /* 54 */ { kind: 'if', file, line: 102, column: 8, text: 'isDue and missing == {}' },
-  /* 55 */ { kind: 'if', file, line: 130, column: 8, text: 'isAgreed() and actsForSite' },
-  /* 56 */ { kind: 'when', file, line: 132, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
-  /* 57 */ { kind: 'assign', file, line: 133, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
-  /* 58 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 29, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 59 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 30, column: 5, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 60 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 35, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
-  /* 61 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 36, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
-  /* 62 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 40, column: 8, text: 'not isFresh' },
-  /* 63 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 41, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
-  /* 64 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 42, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
-  /* 65 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 43, column: 10, text: 'not isKnown' },
-  /* 66 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 43, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
-  /* 67 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 44, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
-  /* 68 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 45, column: 7, text: 'statements[peer] := statement', field: 'statements' },
-  /* 69 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
-  /* 70 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 48, column: 8, text: 'asks' },
-  /* 71 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
-  /* 72 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 55, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
-  /* 73 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
-  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 92, column: 5, text: 'polled := keys(contacts) - unversioned', field: 'polled' },
-  /* 75 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 93, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 0 */ { kind: 'when', file, line: 118, column: 10, text: 'isStarted() and agreesOnList(settings) and not isAgreed()', reason: 'there is a list, or none is needed' },
+  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'agreement := Agreement(version, members)', field: 'agreement' },
+  /* 2 */ { kind: 'assign', file, line: 124, column: 5, text: 'wasEdited := false', field: 'wasEdited' },
+  /* 3 */ { kind: 'assign', file, line: 125, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 4 */ { kind: 'when', file, line: 130, column: 10, text: 'isStarted()', reason: 'the host has not given the settings yet' },
+  /* 5 */ { kind: 'if', file, line: 131, column: 8, text: 'agreesOnList(settings)' },
+  /* 6 */ { kind: 'if', file, line: 153, column: 10, text: 'isLater or isChosen' },
+  /* 7 */ { kind: 'if', file, line: 155, column: 8, text: 'keys(settings.members) subset sharingFile()' },
+  /* 8 */ { kind: 'if', file, line: 161, column: 8, text: 'addresses != contacts' },
+  /* 9 */ { kind: 'assign', file, line: 164, column: 5, text: 'contacts := addresses', field: 'contacts' },
+  /* 10 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 66, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 11 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 68, column: 18, text: 'incarnation != 0' },
+  /* 12 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 69, column: 22, text: 'incarnation != 0' },
+  /* 13 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 70, column: 12, text: 'processes[peer] != incarnation or agreesOnList(settings) and not knownPeer(peer, it).hasList' },
+  /* 14 */ { kind: 'where', file: 'spec/ticket/members/sessions.mu', line: 74, column: 22, text: 'not agreesOnList(it.settings)' },
+  /* 15 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 76, column: 14, text: 'peer not in unversioned', reason: 'it is known to make no statement' },
+  /* 16 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 77, column: 9, text: 'unversioned := unversioned + { peer }', field: 'unversioned' },
+  /* 17 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 78, column: 9, text: 'statements := statements - { peer }', field: 'statements' },
+  /* 18 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 79, column: 9, text: 'processes := processes - { peer }', field: 'processes' },
+  /* 19 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 80, column: 9, text: 'echoes := echoes - { peer }', field: 'echoes' },
+  /* 20 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 87, column: 5, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 21 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 98, column: 8, text: 'busy and not isBusy or not armed(restate)' },
+  /* 22 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 101, column: 5, text: 'isBusy := busy', field: 'isBusy' },
+  /* 23 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 107, column: 5, text: 'stated := Some(own)', field: 'stated' },
+  /* 24 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 108, column: 5, text: 'owed := {}', field: 'owed' },
+  /* 25 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 109, column: 5, text: 'polled := {}', field: 'polled' },
+  /* 26 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 110, column: 10, text: 'actsForSite', reason: 'another partition may act for this site' },
+  /* 27 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 119, column: 8, text: 'not asked subset told' },
+  /* 28 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 123, column: 5, text: 'statements := statements & keys(contacts)', field: 'statements' },
+  /* 29 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 124, column: 5, text: 'processes := processes & keys(contacts)', field: 'processes' },
+  /* 30 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 125, column: 5, text: 'echoes := echoes & keys(contacts)', field: 'echoes' },
+  /* 31 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 126, column: 5, text: 'unversioned := unversioned & keys(contacts)', field: 'unversioned' },
+  /* 32 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 34, column: 5, text: 'agreement.promised := highest([agreement.promised] + [it.agreement.promised for _, it in current(facts)])', field: 'agreement' },
+  /* 33 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 38, column: 10, text: 'agreement.promised is Some(ballot)', reason: 'no change is in progress' },
+  /* 34 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 42, column: 8, text: '(isPrepared or earlier == Some(ballot)) and mayAccept(ballot, facts)' },
+  /* 35 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 43, column: 7, text: 'agreement.accepted := Some(ballot)', field: 'agreement' },
+  /* 36 */ { kind: 'if', file: 'spec/ticket/members/ballots.mu', line: 45, column: 8, text: 'isQuorum(acceptorsOf(ballot, facts))' },
+  /* 37 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 10, text: 'next is Some(members) and mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 38 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 56, column: 36, text: 'mayPropose', reason: 'there is nothing to propose, or a ballot has just begun' },
+  /* 39 */ { kind: 'when', file: 'spec/ticket/members/ballots.mu', line: 58, column: 10, text: 'before.members != members', reason: 'that list is being voted on' },
+  /* 40 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 59, column: 5, text: 'agreement.promised := Some(Ballot(number: before.number + 1, members: members))', field: 'agreement' },
+  /* 41 */ { kind: 'assign', file: 'spec/ticket/members/ballots.mu', line: 60, column: 5, text: 'mayPropose := false', field: 'mayPropose' },
+  /* 42 */ { kind: 'assign', file, line: 63, column: 5, text: 'settings := given', field: 'settings' },
+  /* 43 */ { kind: 'assign', file, line: 64, column: 5, text: 'ownProcess := incarnation', field: 'ownProcess' },
+  /* 44 */ { kind: 'assign', file, line: 65, column: 5, text: 'agreement := restored ?? agreement', field: 'agreement' },
+  /* 45 */ { kind: 'if', file, line: 66, column: 8, text: 'config.storesInCluster' },
+  /* 46 */ { kind: 'assign', file, line: 66, column: 33, text: 'inCluster := restored', field: 'inCluster' },
+  /* 47 */ { kind: 'if', file, line: 67, column: 8, text: 'wasInUse' },
+  /* 48 */ { kind: 'if', file, line: 69, column: 10, text: 'isAdded and isAgreed() and agreement.members != members' },
+  /* 49 */ { kind: 'if', file, line: 77, column: 8, text: 'agreesOnList(given) and not isAgreed() and given.members != settings.members' },
+  /* 50 */ { kind: 'assign', file, line: 78, column: 7, text: 'wasEdited := true', field: 'wasEdited' },
+  /* 51 */ { kind: 'assign', file, line: 80, column: 5, text: 'settings := given', field: 'settings' },
+  /* 52 */ { kind: 'assign', file, line: 81, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
+  /* 53 */ { kind: 'assign', file, line: 85, column: 5, text: 'inCluster := Some(stored)', field: 'inCluster' },
+  /* 54 */ { kind: 'when', file, line: 89, column: 10, text: 'principal != actsForSite', reason: 'nothing has changed' },
+  /* 55 */ { kind: 'assign', file, line: 90, column: 5, text: 'actsForSite := principal', field: 'actsForSite' },
+  /* 56 */ { kind: 'assign', file, line: 91, column: 5, text: 'polled := keys(contacts)', field: 'polled' },
+  /* 57 */ { kind: 'if', file, line: 107, column: 8, text: 'isDue and missing == {}' },
+  /* 58 */ { kind: 'if', file, line: 136, column: 8, text: 'isAgreed() and actsForSite' },
+  /* 59 */ { kind: 'when', file, line: 138, column: 10, text: 'published != Some(electorateNow())', reason: 'nothing has changed for the election' },
+  /* 60 */ { kind: 'assign', file, line: 139, column: 5, text: 'published := Some(electorateNow())', field: 'published' },
+  /* 61 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 29, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 62 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 30, column: 5, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 63 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 35, column: 10, text: 'peer in keys(contacts) and peer != self', reason: 'the sender is no other member' },
+  /* 64 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 36, column: 5, text: 'echoes[peer] := challenge', field: 'echoes' },
+  /* 65 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 40, column: 8, text: 'not isFresh' },
+  /* 66 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 41, column: 7, text: 'polled := polled + { peer }', field: 'polled' },
+  /* 67 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 42, column: 15, text: 'not isKnown or statement.agreement.version >= statements[peer].agreement.version' },
+  /* 68 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 43, column: 10, text: 'not isKnown' },
+  /* 69 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 43, column: 24, text: 'sessions[peer] := challengeTo(peer).count + 1', field: 'sessions' },
+  /* 70 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 44, column: 7, text: 'processes[peer] := challenge.incarnation', field: 'processes' },
+  /* 71 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 45, column: 7, text: 'statements[peer] := statement', field: 'statements' },
+  /* 72 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 46, column: 7, text: 'unversioned := unversioned - { peer }', field: 'unversioned' },
+  /* 73 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 48, column: 8, text: 'asks' },
+  /* 74 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 48, column: 15, text: 'owed := owed + { peer }', field: 'owed' },
+  /* 75 */ { kind: 'when', file: 'spec/ticket/members/sessions.mu', line: 55, column: 10, text: 'peer in keys(contacts)', reason: 'the sender is no member' },
+  /* 76 */ { kind: 'if', file: 'spec/ticket/members/sessions.mu', line: 57, column: 8, text: 'incarnation == 0 and agreesOnList(settings) and not isAgreed()' },
+  /* 77 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 92, column: 5, text: 'polled := keys(contacts) - unversioned', field: 'polled' },
+  /* 78 */ { kind: 'assign', file: 'spec/ticket/members/sessions.mu', line: 93, column: 5, text: 'mayPropose := true', field: 'mayPropose' },
 ]
 
 const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
@@ -932,6 +949,7 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
     { name: 'settings', shape: MemberSettingsShape, durable: false },
     { name: 'inCluster', shape: { kind: 'option', of: AgreementShape }, durable: false },
     { name: 'actsForSite', shape: { kind: 'bool' }, durable: false },
+    { name: 'wasEdited', shape: { kind: 'bool' }, durable: false },
     { name: 'stated', shape: { kind: 'option', of: StatementShape }, durable: false },
     { name: 'published', shape: { kind: 'option', of: ElectorateShape }, durable: false },
     { name: 'contacts', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
@@ -960,7 +978,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
   kind: 'machine',
   name: 'RegistryMembers',
   module: 'ticket/members/registry-members',
-  hash: '90200c1cd59159a401567ac464bde035828c9cbec50226e316eb2dc6c45e47eb',
+  hash: '9693d2fdb8084ca6962d61c5581e9ccd2e3eff6bdc1bce111c38758025720fd1',
   config: settings.fields,
   phases: [],
   state: rules.state,

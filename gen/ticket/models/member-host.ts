@@ -76,7 +76,9 @@ export const withoutSecond: SortedSet<NodeId> = setOf<NodeId>([1, 3])
 
 export const newcomers: SortedSet<NodeId> = setOf<NodeId>([2, 4, 5])
 
-/** spec/ticket/models/member-host.mu:16 */
+export const otherArbitrator: SortedSet<NodeId> = setOf<NodeId>([1, 2, 5])
+
+/** spec/ticket/models/member-host.mu:17 */
 export function listOf(members: SortedSet<NodeId>): SortedMap<NodeId, Seat> {
   return mapOf<NodeId, Seat>(
     members.items.map(n => [n, Seat$({ address: '', role: n === 3 || n === 5 ? 'Voting' : 'Owning' })] as const),
@@ -127,14 +129,14 @@ function react(name: string): Reaction<MemberHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/member-host.mu:35 */
+/** spec/ticket/models/member-host.mu:36 */
 function onStart(x: MemberHostWork): void {
   const { config, state } = x
-  state.starts = x.wrote(0, int(state.starts + 1, '36:15'))
+  state.starts = x.wrote(0, int(state.starts + 1, '37:15'))
   x.emit(MemberStarted$({
     kind: 'MemberStarted',
     settings: fromFile(x),
-    incarnation: int(1000 * state.starts, '39:20'),
+    incarnation: int(1000 * state.starts, '40:20'),
     restored: config.wipes
       ? Agreement$({ version: noVersion, members: emptyMap<NodeId, Seat>(), promised: null, accepted: null })
       : null,
@@ -144,7 +146,7 @@ function onStart(x: MemberHostWork): void {
   }))
 }
 
-/** spec/ticket/models/member-host.mu:43 */
+/** spec/ticket/models/member-host.mu:44 */
 function onEditFile(x: MemberHostWork, { members }: EditFile): void {
   const { self, state } = x
   // the member has that file, or would not start with it
@@ -153,7 +155,7 @@ function onEditFile(x: MemberHostWork, { members }: EditFile): void {
   x.emit(SettingsReloaded$({ kind: 'SettingsReloaded', settings: fromFile(x) }))
 }
 
-/** spec/ticket/models/member-host.mu:32 */
+/** spec/ticket/models/member-host.mu:33 */
 function fromFile({ config, state }: MemberHostReading): MemberSettings {
   return MemberSettings$({
     members: listOf(state.file),
@@ -182,9 +184,9 @@ const settings: Settings<MemberHostConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 36, column: 5, text: 'starts := starts + 1', field: 'starts' },
-  /* 1 */ { kind: 'when', file, line: 44, column: 10, text: 'self in members and members != file', reason: 'the member has that file, or would not start with it' },
-  /* 2 */ { kind: 'assign', file, line: 45, column: 5, text: 'file := members', field: 'file' },
+  /* 0 */ { kind: 'assign', file, line: 37, column: 5, text: 'starts := starts + 1', field: 'starts' },
+  /* 1 */ { kind: 'when', file, line: 45, column: 10, text: 'self in members and members != file', reason: 'the member has that file, or would not start with it' },
+  /* 2 */ { kind: 'assign', file, line: 46, column: 5, text: 'file := members', field: 'file' },
 ]
 
 const rules: Rules<MemberHostConfig, MemberHostState> = {
@@ -197,7 +199,7 @@ const rules: Rules<MemberHostConfig, MemberHostState> = {
   draft: (before, write) => produce<MemberHostState, Open<MemberHostState>>(before, write),
 }
 
-/** The host of a member, with its booth.conf. (spec/ticket/models/member-host.mu:20) */
+/** The host of a member, with its booth.conf. (spec/ticket/models/member-host.mu:21) */
 export const MemberHost: Machine<MemberHostConfig, MemberHostState, {
   hears: EditFile,
   emits: MemberStarted | SettingsReloaded,
@@ -206,7 +208,7 @@ export const MemberHost: Machine<MemberHostConfig, MemberHostState, {
   kind: 'machine',
   name: 'MemberHost',
   module: 'ticket/models/member-host',
-  hash: '534696fbf026b94e4d54283b03b513d789a1645f6c4c8d017ac0f0c9fd1a1350',
+  hash: '11f8bde6e0f2cd38eb74afbb74a93b1192ed1083886dde8d7287f574456109fb',
   config: settings.fields,
   phases: [],
   state: rules.state,

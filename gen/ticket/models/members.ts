@@ -239,7 +239,7 @@ export const BareLease: Machine<BareLeaseConfig, BareLeaseState, {
   kind: 'machine',
   name: 'BareLease',
   module: 'ticket/models/members',
-  hash: '389ccfa32e0b3a08375dd0bd97ac04df012723245a9a897636cc65c1497f6a52',
+  hash: '49d3468eda29d5029cd2eab6f7dba646f8abf0057b6055ae20e8b246557646c6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -38,6 +38,8 @@ machine RegistryMembers {
     settings: MemberSettings = MemberSettings(members: {}, expire: 0s, acquireAfter: 0s)
     inCluster: Agreement? = None
     actsForSite: bool = not config.storesInCluster
+    /// The members of the file were changed while this member had no list.
+    wasEdited: bool = false
     /// What the other members, `Ticket` and the host were last told.
     stated: Statement? = None
     published: Electorate? = None
@@ -72,6 +74,9 @@ machine RegistryMembers {
     review()
   }
   on SettingsReloaded(settings: given) {
+    if agreesOnList(given) and not isAgreed() and given.members != settings.members {
+      wasEdited := true
+    }
     settings := given
     mayPropose := true
     review()
@@ -116,6 +121,7 @@ machine RegistryMembers {
 
   routine adopt(version: int, members: MemberList) {
     agreement := Agreement(version, members)
+    wasEdited := false
     mayPropose := true
   }
 
@@ -179,11 +185,13 @@ machine RegistryMembers {
 
   /// A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
   /// begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
+  /// An edit, or a member with another file, shows that the members are changing, so such a registry may exist too.
   fn basis(): Basis =
     if isAgreed() or sitesOf(settings.members) subset sharingFile() or unversioned != {} then Shared
     else if sitesOf(settings.members) meets keys(statements) - sharingFile() then Doubtful
     else if exists _, it in statements: not it.settings.registry then Shared
     else if size(settings.members) > 3 then Doubtful
+    else if wasEdited or keys(settings.members) meets keys(statements) - sharingFile() then Doubtful
     else OwnFile
 
   fn knownPeer(peer: Node, it: Statement): KnownPeer =

@@ -2,7 +2,7 @@
 
 use ticket/messages: GrantTicket, ReleaseTicket, WriteTicket
 use ticket/members/signals: ForceMembers, MembersForced, MembersUnsettled
-use ticket/models/member-host: EditFile, three, five, newcomers, withoutFirst, listOf
+use ticket/models/member-host: EditFile, three, five, newcomers, otherArbitrator, withoutFirst, listOf
 use ticket/models/member-storms: ThreeMembers, SlowOwner, MemberStorm
 
 scenario "new members count only when all have the file, and the ticket stays" on MemberStorm {
@@ -109,4 +109,38 @@ scenario "a wiped site and new members that have heard of no registry wait for t
   heal
   settle for 30s
   expect 1.granted and 2.leader == Some(1) and not 2.grantWaits
+}
+
+scenario "a wiped site whose members were reloaded waits for the other site" on MemberStorm with {
+  Ticket { volatile: true },
+  MemberHost { wipes: true }
+} {
+  settle for 30s
+  split { 1, 3 }, { 2 }, { 4 }, { 5 }
+  crash 2
+  restart 2
+  run EditFile(members: otherArbitrator) at 2
+  run EditFile(members: otherArbitrator) at 5
+  heal
+  split { 1, 3 }, { 2, 5 }, { 4 }
+  run GrantTicket(immediate: false) at 2
+  settle for 90s
+  expect 1.granted and not 2.granted and 2.grantWaits
+}
+
+scenario "a wiped site wins no election with the vote of a member that has another file" on MemberStorm with {
+  Ticket { volatile: true },
+  MemberHost { wipes: true }
+} {
+  settle for 30s
+  split { 1, 3 }, { 2 }, { 4 }, { 5 }
+  run EditFile(members: otherArbitrator) at 2
+  crash 2
+  restart 2
+  settle for 40s
+  run GrantTicket(immediate: false) at 2
+  heal
+  split { 1, 3 }, { 2, 5 }, { 4 }
+  settle for 90s
+  expect 1.granted and not 2.granted and 2.grantWaits
 }

@@ -39,3 +39,14 @@ test('members that count by their files elect a second owner in that schedule', 
   const mutant = (await simulatedMutants()).find(one => one.name === 'CountsByFile')
   expect((await play(await mutatedSpec(mutant), false, halfway)).violation?.property).toBe('oneOwner')
 })
+
+test('a wiped site whose members were reloaded founds no second registry', async () => {
+  const like = (await simulatedMutants()).find(one => one.machine.name === 'RegistryMembers')
+  const changes = [{ from: 'wasEdited := true', to: 'wasEdited := false' }]
+  const violated = async spec => {
+    const trial = drawTrial({ spec }, 1_980_860_013)
+    return (await runSchedule(trial, trial.faults)).violation?.property
+  }
+  expect(await violated(shipped)).toBeUndefined()
+  expect(await violated(await mutatedSpec({ ...like, decl: { ...like.decl, changes } }))).toBe('oneOwner')
+})

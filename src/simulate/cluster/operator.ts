@@ -5,6 +5,7 @@ import { ticketAt } from './daemon-state.ts'
 import type { DryRuns } from './dry-runs.ts'
 import { createMarks, type Submit } from './marks.ts'
 import { holdersOf } from './oracle.ts'
+import { mayFoundSecondRegistry } from './registry-files.ts'
 import type { Fault, Unit } from './schedule.ts'
 import { request } from './system.ts'
 import type { TextChecks } from './text-checks.ts'
@@ -169,6 +170,7 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
         return void confirmStopped(machine, subject)
       case 'grant':
       case 'revoke':
+        if (kind === 'grant' && mayFoundSecondRegistry(world, machine)) return undefined
         return void (world.setup.booth?.manual ? setManualTicket : setTicket)(machine, kind, subject)
       case 'restart':
         restarted.add(machine.site)
@@ -178,6 +180,7 @@ export function createOperator(world: World, dryRuns: DryRuns, textChecks: TextC
         return void submit(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
       }
       case 'bid': {
+        if (mayFoundSecondRegistry(world, machine)) return undefined
         const body = { do: 'ticket-bid', ticket: subject, value: amount, failback: action === 'failback' }
         return void submit(machine, 'booth', kind, body)
       }

@@ -5,7 +5,7 @@ import type { MembersStatus } from '../../runtime/tickets/members/status.ts'
 import type { Fault } from './schedule.ts'
 import { arbitrator, spareArbitrators } from './setup.ts'
 import { whenRunning } from './system.ts'
-import { endProcess, type Machine, memberOf, violate, type World } from './world.ts'
+import { endProcess, type Machine, memberOf, type Process, violate, type World } from './world.ts'
 
 /** The arbitrators of each booth.conf that an operator may install. The spare ones begin with `five`. */
 export const registryFiles: Readonly<Record<string, readonly string[]>> = {
@@ -34,6 +34,9 @@ export function fileAt(world: World, host: Machine): BoothConf {
   return { ...conf, members: listed.map(([, member]) => member) }
 }
 
+/** The processes that have reloaded another list of members than they started with. */
+const edited = new WeakSet<Process>()
+
 /** Installs a file that lists this member, and reloads or kills the member. */
 export function editMembers(
   world: World,
@@ -41,11 +44,21 @@ export function editMembers(
   { subject = '', action }: Pick<Fault, 'subject' | 'action'>,
 ): void {
   if (!host.site && !registryFiles[subject]?.includes(host.name)) return
+  const process = memberOf(host).processes.get('booth')
+  if (process && host.boothFile !== subject) edited.add(process)
   host.boothFile = subject
   world.wantedBoothFile = subject
-  const process = memberOf(host).processes.get('booth')
   if (action === 'restart') endProcess(world, process)
   else if (process) whenRunning(process, () => void process.daemon?.reload())
+}
+
+/**
+ * Whether a grant or bid would break the assumption that `MembersFoundedTwice` is about. A member that has lost its state during a
+ * change of members, and has seen no edit since, may have no way to tell its registry from a new one.
+ */
+export function mayFoundSecondRegistry(world: World, host: Machine): boolean {
+  const process = memberOf(host).processes.get('booth')
+  return world.wantedBoothFile !== undefined && membersAt(host)?.agreed === false && !(process && edited.has(process))
 }
 
 /** The hosts whose votes a member counts. */
