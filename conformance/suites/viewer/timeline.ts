@@ -9,6 +9,8 @@ import { simulateStores } from './simulated.ts'
 const markup = 'z<img/id=hostile/src=x/onerror=window.hostile=1>'
 /** An expression for the document of the sequence diagram. */
 export const diagram = `document.querySelector('iframe').contentDocument`
+/** An expression that holds once the diagram has loaded and has jumped to its step. */
+export const isDiagramOpen = `document.querySelector('iframe').ariaBusy === 'false'`
 
 /** In `failovers`, node-2 crashes with `web` at 30 s, and node-1 is cut off at 90 s. The name of node 3 is markup. */
 export async function timelinePages(folder: string): Promise<Record<'failovers' | 'rejected', string>> {
@@ -141,7 +143,7 @@ export const timelineScenarios: readonly Scenario[] = [
         true,
       )
       await page.click('#details .to-steps')
-      await page.until(`${diagram}?.querySelector('.row.chosen')`)
+      await page.until(isDiagramOpen)
       const step = await page.evaluate(`${diagram}.querySelector('#step h2').textContent`)
       check('its step, with the name of the spec', String(step).includes('emits RunAgent(start of web)'), true)
       check('overlapping labels', await page.evaluate(overlapsOf('#picture text', diagram)), 0)

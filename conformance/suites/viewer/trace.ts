@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { Check, Page } from './browser.ts'
-import { diagram } from './timeline.ts'
+import { diagram, isDiagramOpen } from './timeline.ts'
 
 /** Runs `muster show` on a trace in which node 3 has replaced its own file when it restarted. Returns the page's path. */
 export function tracePage(folder: string): string {
@@ -22,7 +22,7 @@ export function tracePage(folder: string): string {
 export async function trace(page: Page, check: Check): Promise<void> {
   check('a ring without resources has a track for each node', await page.count('#names .name'), 3)
   await page.click('#diagram')
-  await page.until(`${diagram}?.querySelector('svg .row')`)
+  await page.until(isDiagramOpen)
   await page.press('Home')
   await page.until(`${diagram}.querySelector('#step-0')`)
   const lines = `[...${diagram}.querySelectorAll('svg line[y2="24"]')].map(one => one.dataset.node)`

@@ -24,6 +24,8 @@ export async function openDiagram(link: StepLink): Promise<void> {
     ? ''
     : 'The diagram has no step of that time. muster show --since and --until select another.'
   if (!dialog.open) dialog.showModal()
+  // The diagram is drawn before it has loaded, and the jump to the step would undo a key that was pressed meanwhile.
+  frame.ariaBusy = 'true'
   if (!isLoaded) {
     const bytes = Uint8Array.from(atob(source.textContent ?? ''), one => one.charCodeAt(0))
     const page = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text()
@@ -37,6 +39,7 @@ export async function openDiagram(link: StepLink): Promise<void> {
   }
   frame.contentDocument?.documentElement.setAttribute('data-theme', document.documentElement.dataset.theme ?? '')
   ;(frame.contentWindow as Viewer).showStep?.(link.at, link.node)
+  frame.ariaBusy = 'false'
 }
 
 export function stepsButton(link: StepLink | undefined, text: string): HTMLElement | undefined {
