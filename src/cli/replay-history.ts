@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { leadInMs } from '../../conformance/checker/traces/conform.ts'
 import type { Judgement } from '../../conformance/checker/traces/judgement.ts'
 import { firstHeaderOf } from '../../conformance/checker/traces/segments.ts'
 import type { ReplayedEvent } from '../../conformance/checker/traces/selection.ts'
@@ -38,15 +39,32 @@ interface Part<F> {
 /** A halt is a rejection too, and the failover after it is what an operator wants to see. */
 const maxResumptions = 3
 
-/** Checks the recordings as `muster conform` does, and derives one history in the same replay. Returns a text on misuse. */
+type Given = Pick<Stored, 'recordings'> & { readonly named?: Stored['named'] | undefined }
+
+/**
+ * Checks the recordings as `muster conform` does, and derives one history in the same replay. An incident may have begun before `since`,
+ * so the history of a window comes from a second replay, which begins earlier. Returns a text on misuse.
+ */
 export async function replayHistory<F extends Follower>(
-  {
-    recordings: given,
-    named = text => text,
-  }: Pick<Stored, 'recordings'> & { readonly named?: Stored['named'] | undefined },
-  { since, until, spec }: HistoryOptions,
+  given: Given,
+  options: HistoryOptions,
   follow?: () => F,
 ): Promise<Replayed<F> | string> {
+  const { since } = options
+  const window = await replay(given, options, follow)
+  if (typeof window === 'string') return window
+  const { history, verdicts, followers } = window
+  const wider = since === undefined ? window : await replay(given, { ...options, since: since - leadInMs })
+  // Rejections before the window may have ended that replay.
+  const isWhole = typeof wider !== 'string' && wider.history.until >= history.until
+  return { account: accountOf(isWhole ? wider.history : history, since), verdicts, followers }
+}
+
+async function replay<F extends Follower>(
+  { recordings: given, named = text => text }: Given,
+  { since, until, spec }: HistoryOptions,
+  follow?: () => F,
+): Promise<(Omit<Replayed<F>, 'account'> & { readonly history: History }) | string> {
   const recordings = ringsApart(given)
   const observed = withoutEvidence(recordings)
   const nameOfFile = new Map(observed.flatMap(({ name, files }) => files.map(file => [file, name] as const)))
@@ -84,7 +102,7 @@ export async function replayHistory<F extends Follower>(
       judgement = await checkTraceFiles(files, { since: judgement.rejection.time + 0.001, until, spec, visitor })
     }
   }
-  return { account: accountOf(new History(parts)), verdicts, followers }
+  return { history: new History(parts), verdicts, followers }
 }
 
 /** The evidence of an earlier rejection repeats a part of a store. */

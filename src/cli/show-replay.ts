@@ -2,9 +2,11 @@ import { listed } from '../core/lists.ts'
 import { diagnose } from '../diagnose/diagnosis.ts'
 import { lanesOf } from '../diagnose/report/lanes.ts'
 import { draw, viewerParts } from '../explore-runner/reports.ts'
+import type { Machine } from '../history/entries.ts'
 import type { History } from '../history/history.ts'
-import { silentSince } from '../history/incidents.ts'
+import { type Account, silentSince } from '../history/incidents.ts'
 import { within } from '../history/periods.ts'
+import { lacksText } from '../history/words.ts'
 import { count } from '../report/check-text.ts'
 import { Excerpt, type ExcerptOptions } from '../report/excerpt.ts'
 import { lanesHtml } from '../report/lanes.ts'
@@ -78,33 +80,36 @@ export async function pageOf(
   })
   const worst =
     verdicts.find(one => one.judgement === 'rejected') ?? verdicts.find(one => one.judgement === 'undetermined')
-  const verdict = { judgement: worst?.judgement ?? 'accepted', text: verdictText(history, verdicts, worst) }
+  const verdict = { judgement: worst?.judgement ?? 'accepted', text: verdictText(account, verdicts, worst) }
   const chart = { verdict, diagrams, tracks: tracksOf(account, rejectedOf(history, worst)) }
   const { from } = chart.tracks
   const cut =
-    from > history.from
+    from > account.from
       ? [`The timeline is full, and begins at ${utcText(from)}: --until selects an earlier time.`]
       : []
   const lanes = lanesOf(title, diagnose([], {}, [], account), [...unread, ...cut])
   return lanesHtml({ ...lanes, chart }, viewerParts('lanes'))
 }
 
-function verdictText(history: History, verdicts: readonly Verdict[], worst: Verdict | undefined): string {
+function verdictText(account: Account, verdicts: readonly Verdict[], worst: Verdict | undefined): string {
+  const lacks = lacksText(account.lacks)
+  return `${judgementText(account, verdicts, worst)}${lacks && ` But ${lacks}.`}`
+}
+
+function judgementText({ history, from }: Account, verdicts: readonly Verdict[], worst: Verdict | undefined): string {
   if (worst?.judgement === 'undetermined')
     return `The recording ${worst.recording} has no verdict: ${worst.reasons.join('; ')}.`
   if (worst?.judgement === 'rejected')
     return `The recording ${worst.recording} departs from the specs at ${utcText(worst.rejection.time)}, and muster conform gives the details.`
-  const traced = [
-    ...new Set(
-      history.machines.flatMap(({ key }) => (history.all('traced', key).length > 0 ? history.nameOf(key) : [])),
-    ),
-  ]
+  const isChecked = ({ recording, id }: Machine): boolean =>
+    verdicts.some(one => one.recording === recording && one.nodes.includes(id))
+  const traced = [...new Set(history.machines.filter(isChecked).map(one => history.nameOf(one.key)))]
   const events = verdicts.reduce(
     (sum, one) => sum + (history.machines.some(it => it.recording === one.recording) ? one.events : 0),
     0,
   )
   const properties = new Set(verdicts.flatMap(one => one.properties)).size
-  const gaps = history.all('gap').length
+  const gaps = history.all('gap').filter(one => one.until >= from).length
   const missing = gaps > 0 ? `; the traces have ${gaps} gap${gaps > 1 ? 's' : ''}` : ''
   return `All ${count(events)} recorded steps of ${listed(traced, 7)} follow the specs, and ${properties} ${properties === 1 ? 'property' : 'properties'} held${missing}.`
 }

@@ -1,4 +1,5 @@
 import type { Account } from '../history/incidents.ts'
+import { lacksText } from '../history/words.ts'
 import { duration } from './duration.ts'
 import { type Fact, isMarker } from './facts/fact.ts'
 import { type Present, presentFacts } from './facts/present.ts'
@@ -37,6 +38,8 @@ export interface Diagnosis {
   readonly advice: readonly Statement[]
   /** Remarks on how the input was read. */
   readonly notes: readonly string[]
+  /** Names the traces that are missing or end early, as a clause. */
+  readonly missingTraces?: string
   /** The number of earlier events that were dropped from very long logs. */
   readonly dropped: number
 }
@@ -90,6 +93,7 @@ export function diagnose(
           `The clock of ${host} is ${duration(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}, as its rings show. Its lines were sorted accordingly.`,
       ),
     ],
+    ...(account?.lacks.length && { missingTraces: lacksText(account.lacks) }),
     dropped: files.reduce((sum, file) => sum + file.dropped, unexplained),
   }
 }

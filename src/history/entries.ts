@@ -1,6 +1,6 @@
 /*
  * The typed history of a cluster, as the replay of its traces shows it. `observer` turns steps into entries, `history` joins those of
- * all recordings, `presence` and `services` turn them into periods, and `outages` and `incidents` draw the conclusions.
+ * all recordings, `services` turns them into periods, `coverage` finds what they lack, and `outages` and `incidents` draw the conclusions.
  * Times are milliseconds, by the system clock of the node that recorded them.
  */
 
@@ -43,7 +43,7 @@ interface Bodies {
   ring: { readonly id: string; readonly members: readonly Key[]; readonly isFound?: true }
   quorum: { readonly quorate: boolean; readonly isFound?: true }
   /** The recorder has left its ring, to form a new one. */
-  gathering: { readonly isTokenLost: boolean }
+  gathering: { readonly isTokenLost: boolean; readonly isFound?: true }
   /** The node has left the recorder's ring. It was last heard at `since`. */
   lost: { readonly node: Key; readonly since: number }
   shutdown: { readonly node: Key }

@@ -56,7 +56,7 @@ test.each([
   const account = await accountOf(stores, options)
   expect(sentencesOf(account)).toEqual([
     expect.stringMatching(
-      /^At 00:10:(18|19|20) node-2 fell silent.*, and node-\d fenced node-2; web moved from node-2 to node-\d and was down for \d\.\d s\.$/,
+      /^At 00:10:(18|19|20) node-2 fell silent.*, and node-\d fenced node-2; web moved from node-2 to node-\d and was down for (at most )?\d\.\d s(; there is no trace of node-2)?\.$/,
     ),
   ])
   const [{ from, until, phases }] = account.outages

@@ -1,7 +1,8 @@
+import { hasLeftCleanly, type Lack, lacksOf, toleranceMs } from './coverage.ts'
 import type { Entry, Key, Period } from './entries.ts'
 import type { History } from './history.ts'
 import { type Outage, outagesOf } from './outages.ts'
-import { latestAt, overlapping, within } from './periods.ts'
+import { overlapping, within } from './periods.ts'
 import { type Service, servicesOf } from './services.ts'
 
 export type Fault = Entry<'lost' | 'action' | 'lease' | 'ticket' | 'fencing' | 'stall' | 'slow-save' | 'halt'>
@@ -15,6 +16,10 @@ export interface Incident extends Period {
 /** A history with its conclusions. */
 export interface Account {
   readonly history: History
+  /** The beginning of the selected time, or of the first incident that reaches into it. The history may begin earlier. */
+  readonly from: number
+  /** The missing traces, and the gaps that leave the length of an outage open. */
+  readonly lacks: readonly Lack[]
   readonly services: readonly Service[]
   readonly outages: readonly Outage[]
   /** In the order of their beginning. */
@@ -26,7 +31,8 @@ const slackMs = 1000
 const longestLinkMs = 120_000
 const shutdownMs = 30 * 60_000
 
-export function accountOf(history: History): Account {
+/** `since` selects the incidents that had not ended by then. */
+export function accountOf(history: History, since: number = history.from): Account {
   const services = servicesOf(history)
   const outages = outagesOf(history, services)
   const parts = [
@@ -43,10 +49,10 @@ export function accountOf(history: History): Account {
     last.faults.push(...faults)
     last.outages.push(...outages)
   }
-  // What was stopped in order and never started again, as at the shutdown of a cluster, is not down by accident.
   const real = incidents.flatMap(one => {
+    if (one.until < since) return []
     if (one.faults.length > 0) return one
-    const own = one.outages.filter(it => it.reached || !it.isOrderly)
+    const own = one.outages.filter(it => it.reached || !it.isOrderly || !isShutDown(history, it))
     return own[0]
       ? { ...one, from: own[0].from, until: own.reduce((last, it) => Math.max(last, it.until), 0), outages: own }
       : []
@@ -54,10 +60,21 @@ export function accountOf(history: History): Account {
   const kept = new Set(real.flatMap(one => one.outages))
   return {
     history,
+    from: Math.max(history.from, Math.min(since, real[0]?.from ?? since)),
+    lacks: [...lacksOf(history), ...[...kept].flatMap(one => one.lacks)],
     services,
     outages: outages.filter(one => kept.has(one)),
     incidents: real.map(({ link, ...one }) => one),
   }
+}
+
+/** The resources of a cluster that is shut down as a whole are not down by accident. */
+function isShutDown(history: History, { left }: Outage): boolean {
+  const nodes = history.machines.filter(one => one.recording === history.ringOf(left) && one.kind === 'node')
+  return nodes.every(({ key }) => {
+    const life = history.all('traced', key).at(-1)
+    return !life || life.isStopped || within(history.all('shutdown', key), life.at, history.until).length > 0
+  })
 }
 
 /** The latest incident in which something failed or was down. A mere stall or slow save counts only if there is no other. */
@@ -73,23 +90,33 @@ function faultsOf(history: History): Fault[] {
   return [
     ...history.all('lost').filter(one => !hasLeftCleanly(history, one)),
     ...history.all('action').filter(one => one.result === 'failed'),
-    ...history.all('lease').filter(one => one.ending === 'expired' || (!one.ending && successorOf(history, one))),
+    ...history.all('lease').filter(one => one.ending === 'expired' || (!one.ending && hasLapsed(history, one))),
     ...history.all('ticket').filter(one => one.state === 'expired'),
     ...(['fencing', 'stall', 'slow-save', 'halt'] as const).flatMap((kind): readonly Fault[] => history.all(kind)),
   ]
+}
+
+/** Whether a lease whose trace ends was the last one. The CIB of its site shows if the member went on renewing it. */
+function hasLapsed(history: History, lease: Entry<'lease'>): boolean {
+  const next = successorOf(history, lease)
+  const ring = history.ringOf(lease.by)
+  const changes = within(history.all('ticket'), lease.renewed, (next?.at ?? 0) + toleranceMs)
+  const end = changes.find(
+    one => one.ticket === lease.ticket && one.state !== 'granted' && history.ringOf(one.by) === ring,
+  )
+  return next !== undefined && (!end || (end.state === 'expired' && end.at <= lease.until + toleranceMs))
+}
+
+/** The last renewal of a lease. A manual ticket has none, so the end of its owner's trace stands in. */
+export function lastSignOf(history: History, lease: Entry<'lease'>): number {
+  const next = Number.isFinite(lease.until) ? undefined : successorOf(history, lease)
+  return next ? (silentSince(history, lease.by, next.at) ?? next.at - 1) : lease.renewed
 }
 
 /** The next lease of the same ticket. */
 export function successorOf(history: History, { ticket, renewed, by }: Entry<'lease'>): Entry<'lease'> | undefined {
   const next = within(history.all('lease'), renewed + 1, history.until).find(one => one.ticket === ticket)
   return next && (next.by !== by || next.at > renewed + 1) ? next : undefined
-}
-
-export function hasLeftCleanly(history: History, { node, since, at }: Entry<'lost'>): boolean {
-  const life = latestAt(history.all('traced', node), since)
-  if (life?.isStopped && life.until <= at + slackMs) return true
-  const asked = within(history.all('shutdown', node), Math.max(since - shutdownMs, life?.at ?? 0), at).length > 0
-  return asked && within(history.all('fencing', node), since, at + longestLinkMs).length === 0
 }
 
 function periodOf(history: History, fault: Fault): Period {
@@ -104,7 +131,10 @@ function periodOf(history: History, fault: Fault): Period {
     case 'fencing':
       return { from: fencingBegan(history, fault), until: at }
     case 'lease':
-      return { from: fault.renewed, until: successorOf(history, fault)?.at ?? Math.min(fault.until, history.until) }
+      return {
+        from: lastSignOf(history, fault),
+        until: successorOf(history, fault)?.at ?? Math.min(fault.until, history.until),
+      }
     default:
       return { from: at, until: 'until' in fault ? fault.until : at }
   }

@@ -1,7 +1,17 @@
 import { groupedBy } from '../core/lists.ts'
+import {
+  type BlindSpot,
+  blindSpotsOf,
+  isEndRecorded,
+  type Lack,
+  lackAt,
+  toleranceMs,
+  unseenSitesIn,
+  wasNeverHeard,
+} from './coverage.ts'
 import type { Entry, Key, Period } from './entries.ts'
 import type { History } from './history.ts'
-import { firstWhere, latestAt, union, within, without } from './periods.ts'
+import { firstWhere, latestAt, overlapping, union, within, without } from './periods.ts'
 import { type Service, type Stay, servingOf } from './services.ts'
 
 /** What the cluster was doing or waiting for. `new ring` follows a fencing that was quicker than the token's timeout. */
@@ -21,6 +31,12 @@ export interface Outage extends Period {
   readonly doubt: number
   /** Whether it began with a stop or demotion that the cluster had decided. */
   readonly isOrderly: boolean
+  /** It may have begun earlier, or it lasts at the end of the traces. */
+  readonly mayBeLonger: boolean
+  /** The resource may have served where no trace shows it. */
+  readonly mayBeShorter: boolean
+  /** The missing parts of the traces that leave its length open. */
+  readonly lacks: readonly Lack[]
   readonly phases: readonly Phase[]
 }
 
@@ -36,17 +52,21 @@ export function outagesOf(history: History, services: readonly Service[]): Outag
     services.filter(one => !one.isFenceDevice),
     one => `${one.rings.join()}/${one.group ?? one.name}`,
   )
+  const blindSpots = new Map(history.rings.map(one => [one, blindSpotsOf(history, one)]))
   return [...units.values()]
     .flatMap(members => {
       const name = members[0]?.group ?? members[0]?.name ?? ''
       const own = members.flatMap(one => actions.get(one.name) ?? []).sort((a, b) => a.at - b.at)
       const gaps = members.flatMap(one => gapsOf(history, one, actions.get(one.name) ?? []))
-      return joined(gaps).map(gap => ({ ...gap, name, phases: phasesOf(history, gap, own) }))
+      const spots = members[0]?.rings.flatMap(one => blindSpots.get(one) ?? []) ?? []
+      return joined(gaps)
+        .map(gap => withBlindSpots(history, gap, members[0]?.needsTicket ? [...blindSpots.values()].flat() : spots))
+        .map(gap => ({ ...gap, name, phases: phasesOf(history, gap, own) }))
     })
     .sort((a, b) => a.from - b.from)
 }
 
-export function gapsOf(history: History, service: Service, actions: readonly Entry<'action'>[]): Gap[] {
+function gapsOf(history: History, service: Service, actions: readonly Entry<'action'>[]): Gap[] {
   const serving = servingOf(service)
   const periods = union(serving)
   const [ending, beginning] = [
@@ -58,16 +78,25 @@ export function gapsOf(history: History, service: Service, actions: readonly Ent
       const { node } = ending.get(from) as Stay
       const [first] = within(actions, from, from).filter(one => one.node === node)
       if (first?.task !== 'monitor' && first?.reasons.some(why => intended.test(why))) return []
-      const doubt = from - Math.max(first?.lastGood ?? from, history.from)
+      // The ring learns only that an action has ended, and nothing of monitors that succeed.
+      const isReported = first !== undefined && !history.isTraced(node, from)
+      const doubt = isReported ? 0 : from - Math.max(first?.lastGood ?? from, history.from)
+      const [silence] = first ? [] : overlapping(history.absencesOf(node), { from, until: from + 1 })
+      const mayHaveRun = silence !== undefined && !isEndRecorded(history, node, silence)
+      const isLate = isReported || (silence !== undefined && wasNeverHeard(history, node, from))
+      const reached = beginning.get(until)?.node
       const isOrderly = first?.task === 'stop' || first?.task === 'demote'
       return {
         from: from - doubt,
         until,
         services: [service],
         left: node,
-        reached: beginning.get(until)?.node,
+        reached,
         doubt,
         isOrderly,
+        mayBeLonger: isLate || reached === undefined,
+        mayBeShorter: mayHaveRun,
+        lacks: isLate || mayHaveRun ? [lackAt(history, node, from)] : [],
       }
     },
   )
@@ -81,11 +110,38 @@ function joined(gaps: readonly Gap[]): Gap[] {
     if (!last || gap.from > last.until) all.push(gap)
     else {
       const { until, reached } = gap.until > last.until ? gap : last
-      all[all.length - 1] = { ...last, until, reached, services: [...new Set([...last.services, ...gap.services])] }
+      all[all.length - 1] = {
+        ...last,
+        until,
+        reached,
+        services: [...new Set([...last.services, ...gap.services])],
+        mayBeLonger: last.mayBeLonger || gap.mayBeLonger,
+        mayBeShorter: last.mayBeShorter || gap.mayBeShorter,
+        lacks: [...last.lacks, ...gap.lacks],
+      }
     }
   }
   return all
 }
+
+/** A resource may have run meanwhile in a partition or at a site of which there is no trace. */
+function withBlindSpots(history: History, gap: Gap, spots: readonly BlindSpot[]): Gap {
+  const { from, until, left, reached, services } = gap
+  const ring = history.ringOf(left)
+  const isBlind = (one: Period): boolean =>
+    Math.min(one.until, until) - Math.max(one.from, from) > Math.min(toleranceMs, (until - from) / 2)
+  const hasTicketLeft =
+    services.some(one => one.needsTicket) &&
+    history.ringOf(reached ?? left) === ring &&
+    within(history.all('ticket'), from - ticketMs, until).some(
+      one => /^(?:revoked|expired)$/.test(one.state) && history.ringOf(one.by) === ring,
+    )
+  const lacks = [...spots.filter(isBlind).map(one => one.lack), ...(hasTicketLeft ? unseenSitesIn(history, gap) : [])]
+  return lacks.length > 0 ? { ...gap, mayBeShorter: true, lacks: [...gap.lacks, ...lacks] } : gap
+}
+
+/** The stop of a resource begins within this time after the loss of its ticket. */
+const ticketMs = 60_000
 
 /** Each milestone ends a phase that began with the previous one. */
 function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[]): Phase[] {
@@ -114,10 +170,10 @@ function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[
   const starts = actions.slice(firstWhere(actions, one => one.at >= (ends.at(-1)?.at ?? from)))
   const start = starts.find(one => /^(?:start|promote)$/.test(one.task))?.at ?? until
   // Nothing says what held up a start that came late or never.
-  if (reached === undefined || start - (ends.at(-1)?.at ?? from) > longestPlanMs)
-    ends.push({ name: 'waiting', at: reached === undefined ? until : Math.min(start, until) })
+  if (reached === undefined) ends.push(...lastPhaseOf(history, gap, actions))
+  else if (start - (ends.at(-1)?.at ?? from) > longestPlanMs) ends.push({ name: 'waiting', at: Math.min(start, until) })
   const phases: Phase[] = []
-  for (const { name, at } of [...ends, { name: 'start', at: until } as const]) {
+  for (const { name, at } of reached === undefined ? ends : [...ends, { name: 'start', at: until } as const]) {
     const last = phases.at(-1)
     if (last?.name === name) phases[phases.length - 1] = { ...last, until: at }
     else if (at > (last?.until ?? from)) phases.push({ name, from: last?.until ?? from, until: at })
@@ -126,3 +182,21 @@ function phasesOf(history: History, gap: Gap, actions: readonly Entry<'action'>[
 }
 
 const longestPlanMs = 3000
+
+/** The phase in which the traces end. It is unknown if the resource may have run elsewhere by then. */
+function lastPhaseOf(
+  history: History,
+  { from, until, left, isOrderly, doubt, mayBeShorter }: Gap,
+  actions: readonly Entry<'action'>[],
+): { name: Phase['name']; at: number }[] {
+  if (mayBeShorter) return []
+  const since = <E extends Entry>(entries: readonly E[]): E[] => within(entries, from, until)
+  const pending = since(actions).findLast(
+    one => one.result === 'pending' && history.isTraced(one.node, until - toleranceMs),
+  )
+  if (pending) return [{ name: /^(?:stop|demote)$/.test(pending.task) ? 'stop' : 'start', at: until }]
+  const isFenced = since(history.all('fencing', left)).some(one => one.isDone)
+  if (!isFenced && since(history.all('fence-call', left)).length > 0) return [{ name: 'fencing', at: until }]
+  const isSilent = !isOrderly && doubt === 0 && since(actions).length === 0
+  return [{ name: isSilent && since(history.all('lost', left)).length === 0 ? 'detection' : 'waiting', at: until }]
+}

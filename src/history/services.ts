@@ -1,4 +1,5 @@
 import { groupedBy } from '../core/lists.ts'
+import { isMissed } from './coverage.ts'
 import type { Entry, Key, Period, Resource, Role } from './entries.ts'
 import type { History } from './history.ts'
 import { overlapping, union, within, without } from './periods.ts'
@@ -9,7 +10,7 @@ export interface Stay extends Period {
   readonly role: Exclude<Role, 'stopped'>
   /** The node was silent, so `role` is only the last one known. */
   readonly isUnknown: boolean
-  /** The instance did not outlive that silence: it was fenced, found stopped, or started elsewhere. */
+  /** The instance did not outlive that silence: it was fenced, found stopped or started elsewhere, or its node is still lost. */
   readonly isLost: boolean
 }
 
@@ -52,7 +53,9 @@ function staysOf(history: History, changes: readonly Entry<'role'>[]): Stay[] {
     const absences = overlapping(history.absencesOf(node), whole)
     // A node that has returned probes its resources at once.
     const hasEnded = next?.role === 'stopped' && next.cause !== 'action'
-    const fatal = hasEnded ? absences.findLast(one => one.until >= whole.until - probeMs) : undefined
+    const fatal = hasEnded
+      ? absences.findLast(one => one.until >= whole.until - probeMs)
+      : absences.find(one => !next && one.until === history.until && isMissed(history, node, one))
     const known = { from: at, until: Math.max(at, fatal?.from ?? whole.until) }
     const stay = (period: Period, isUnknown: boolean, isLost = false): Stay => ({
       ...period,
@@ -68,6 +71,8 @@ function staysOf(history: History, changes: readonly Entry<'role'>[]): Stay[] {
     return [
       ...without(known, absences).map(one => stay(one, false)),
       ...silences.map(one => stay(one, true)),
+      // The node was silent from the first, and this empty period says that the instance had served.
+      ...(fatal && known.until === at ? [stay(known, true)] : []),
       ...(fatal ? [stay({ from: known.until, until: whole.until }, true, true)] : []),
     ]
   })

@@ -1,11 +1,12 @@
 import { groupedBy, listed } from '../core/lists.ts'
-import type { Entry, Key } from './entries.ts'
+import { isEndRecorded, toleranceMs, wasNeverHeard } from './coverage.ts'
+import type { Entry, Key, Period } from './entries.ts'
 import type { History } from './history.ts'
-import { type Account, decisionToFence, type Incident, silentSince, successorOf } from './incidents.ts'
+import { type Account, decisionToFence, type Incident, lastSignOf, silentSince, successorOf } from './incidents.ts'
 import type { Outage } from './outages.ts'
-import { latestAt, overlapping, within } from './periods.ts'
-import { servingOf } from './services.ts'
-import { clockText, downText, fencingText, lengthText } from './words.ts'
+import { latestAt, overlapping, union, within, without } from './periods.ts'
+import { type Service, servingOf } from './services.ts'
+import { clockText, downText, fencingText, lacksText, lengthText } from './words.ts'
 
 /** A part of a sentence, with the entry that it rests on. */
 export interface Clause {
@@ -39,7 +40,8 @@ export function summaryOf(account: Account, incident: Incident): Summary {
   const once = [...groupedBy(causes, one => one.text).values()].flatMap(([first]) => first ?? [])
   const distinct = once.filter(({ entry }) => once.length <= mostEvents || !/^(?:stall|slow-save)$/.test(entry.kind))
   const events = distinct.length > mostEvents ? [...distinct.slice(0, mostEvents - 1), ...distinct.slice(-1)] : distinct
-  const effects = effectsOf(account, incident)
+  const lacks = lacksText(incident.outages.flatMap(one => one.lacks))
+  const effects = [...effectsOf(account, incident), ...(lacks ? [lacks] : [])]
   const told = events.map(one => one.text)
   const story = told.length > 1 ? `${told.slice(0, -1).join(', ')}, and ${told.at(-1)}` : told.join()
   return {
@@ -105,30 +107,31 @@ function lossesOf(history: History, incident: Incident): Clause[] {
     ({ node, since }) =>
       within(history.all('quorum', node), since, incident.until + 2000).find(one => !one.quorate) ?? [],
   )
-  const hasEnded = (some: readonly Entry<'lost'>[]): boolean =>
-    some.every(({ node, since }) =>
-      within(history.all('traced', node), history.from, since).some(one => one.until > since - 7000),
-    )
+  const hasEnded = (some: readonly Entry<'lost'>[]): boolean => some.every(one => hasFailed(history, one))
+  const silentText = (some: readonly Entry<'lost'>[]): string => {
+    if (some.every(({ node, since }) => wasNeverHeard(history, node, since))) return 'had already fallen silent'
+    return hasEnded(some) ? 'fell silent (as in a power loss or crash)' : 'fell silent'
+  }
   // A side that loses quorum cannot tell whether the others have failed, unless their own traces end.
   const isMinority = (entry: Entry): boolean =>
     !hasQuorum(entry.by, entry.at) &&
     (kinds.get('silent') ?? []).every(one => history.all('traced', one.node).length === 0)
   const lostContact = (one: Clause): Clause => ({
     ...one,
-    text: `${nameOf(one.entry.by)} lost contact with ${one.text.replace(/ fell silent$/, '')} and had no quorum`,
+    text: `${nameOf(one.entry.by)} lost contact with ${one.text.replace(/ (?:fell|had already fallen) silent$/, '')} and had no quorum`,
   })
   // A whole site, or a single node, has no peer that could have lost it.
   const unseen = incident.outages.flatMap(({ left, from }): Clause[] => {
     const entry = latestAt(history.all('traced', left), from)
-    const isSilent = entry && !victims.has(left) && !fenced.has(left) && silentSince(history, left, from + 2) === from
-    return isSilent
-      ? [{ entry, at: from, text: `${nameOf(left)} ${entry.isStopped ? 'was shut down' : 'fell silent'}` }]
-      : []
+    const [absence] = overlapping(history.absencesOf(left), { from, until: from + 1 })
+    if (!entry || victims.has(left) || fenced.has(left) || absence?.from !== from) return []
+    const text = isEndRecorded(history, left, absence)
+      ? `${nameOf(left)} ${entry.isStopped ? 'was shut down' : 'fell silent'}`
+      : `the trace of ${nameOf(left)} ended without a stop`
+    return [{ entry, at: from, text }]
   })
   return [
-    ...clause('silent', some => (hasEnded(some) ? 'fell silent (as in a power loss or crash)' : 'fell silent')).map(
-      one => (isMinority(one.entry) ? lostContact(one) : one),
-    ),
+    ...clause('silent', silentText).map(one => (isMinority(one.entry) ? lostContact(one) : one)),
     ...clause('cut', cutText),
     ...inquorate.slice(0, 1).map(entry => ({
       entry,
@@ -148,6 +151,12 @@ function lossesOf(history: History, incident: Incident): Clause[] {
   ]
 }
 
+/** Whether the trace of a lost node ends when its ring last heard it, as after a power loss, a crash or a kill. */
+export function hasFailed(history: History, { node, since, at }: Entry<'lost'>): boolean {
+  const life = latestAt(history.all('traced', node), since)
+  return life !== undefined && life.until < at && Math.abs(life.until - since) <= toleranceMs
+}
+
 function failuresOf({ nameOf }: History, incident: Incident): Clause[] {
   return faultsOf(incident, 'action').map(entry => {
     const { task, resource, node, text, until } = entry
@@ -165,11 +174,16 @@ function ticketsOf(history: History, incident: Incident): Clause[] {
   const lost = leases.map(entry => {
     const at = Math.min(entry.until, successorOf(history, entry)?.at ?? entry.until)
     const subject = entry.unheard && incident.faults[0] === entry && leases.length === 1 ? 'it' : site(entry)
-    return { entry, at, text: `${subject} lost ticket ${entry.ticket} when its lease expired` }
+    const text = Number.isFinite(entry.until)
+      ? `${subject} lost ticket ${entry.ticket} when its lease expired`
+      : `${subject} had not given up the manual ticket ${entry.ticket}`
+    return { entry, at, text }
   })
   const causes = leases.flatMap((entry): Clause[] => {
-    if (!entry.ending)
-      return [{ entry, at: entry.renewed, text: `the ticket member ${history.nameOf(entry.by)} fell silent` }]
+    if (!entry.ending && !history.isTraced(entry.by, successorOf(history, entry)?.at ?? entry.until))
+      return [
+        { entry, at: lastSignOf(history, entry), text: `the ticket member ${history.nameOf(entry.by)} fell silent` },
+      ]
     const { members, since } = entry.unheard ?? {}
     const others = listed(members?.map(history.nameOf) ?? [], 4)
     return since === undefined
@@ -279,10 +293,12 @@ function effectsOf({ history, services }: Account, incident: Incident): string[]
       return stay && !one.isFenceDevice ? `${one.group ?? one.name} kept running on ${history.nameOf(stay.node)}` : []
     })
     if (services.length === 0) return []
+    if (!isCovered(services, incident)) return ['the traces show no outage, but do not cover all resources']
     return [stayed.length > 0 ? `${listed([...new Set(stayed)], 3)}, and no resource was down` : 'no resource was down']
   }
   if (outages.length <= mostOutages) return longest.map(one => outageText(history, one))
   const [over, lasting] = [longest.filter(one => one.reached), longest.filter(one => !one.reached)]
+  const [unknown, down] = [lasting.filter(one => one.mayBeShorter), lasting.filter(one => !one.mayBeShorter)]
   const names = (some: readonly Outage[]): string => listed([...new Set(some.map(one => one.name))], 4)
   const targets = listed([...new Set(over.map(one => history.nameOf(one.reached as Key)))].sort(), 4)
   return [
@@ -290,16 +306,36 @@ function effectsOf({ history, services }: Account, incident: Incident): string[]
       .slice(0, 1)
       .map(
         one =>
-          `${names(over)} ${over.length > 1 ? 'were' : 'was'} down for up to ${lengthText(one.until - one.from)}, and then ran on ${targets}`,
+          `${names(over)} ${over.length > 1 ? 'were' : 'was'} down for ${longestText(over, one)}, and then ran on ${targets}`,
       ),
-    ...lasting.slice(0, 1).map(() => `${names(lasting)} had not started again when the traces end`),
+    ...(down.length > 0 ? [`${names(down)} had not started again when the traces end`] : []),
+    ...(unknown.length > 0 ? [`the traces do not show where ${names(unknown)} ran afterwards`] : []),
   ]
+}
+
+function longestText(outages: readonly Outage[], { from, until }: Outage): string {
+  return outages.some(one => one.mayBeLonger) ? 'an unknown time' : `up to ${lengthText(until - from)}`
+}
+
+/** Whether each resource that served during an incident did so on a node that was heard. */
+function isCovered(services: readonly Service[], incident: Incident): boolean {
+  return services.every(service => {
+    const stays = servingOf(service).filter(one => one.from < incident.until && one.until > incident.from)
+    const unseen = without(incident, union(stays.filter(one => !one.isUnknown)))
+    const isDoubtful = ({ from, until }: Period): boolean =>
+      until - from > toleranceMs && stays.some(one => one.isUnknown && one.from < until && one.until > from)
+    return service.isFenceDevice || !unseen.some(isDoubtful)
+  })
 }
 
 export function outageText({ nameOf }: History, outage: Outage): string {
   const { left, reached, services } = outage
   const name = services[0]?.group ? `group ${outage.name}` : outage.name
   const state = services.every(one => one.role === 'promoted') ? 'had no promoted instance' : 'was down'
+  if (!reached && outage.mayBeShorter) {
+    const last = outage.isOrderly ? `was ${state === 'was down' ? 'stopped' : 'demoted'}` : 'was last seen'
+    return `${name} ${last} on ${nameOf(left)}, and the traces do not show where it ran afterwards`
+  }
   if (!reached) return `${name} ${state} for ${downText(outage)}, until the traces end`
   const move = left === reached ? `restarted on ${nameOf(left)}` : `moved from ${nameOf(left)} to ${nameOf(reached)}`
   return `${name} ${move} and ${state} for ${downText(outage)}`

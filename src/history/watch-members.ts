@@ -94,6 +94,9 @@ export function watchMembers(journal: Journal): Watcher {
       if (step.input?.kind === 'start') return
       install(step, view, evs.ring, evs.members.items, true)
       setQuorum(step, view, stateOf<VotequorumState>(step, 'Votequorum')?.quorate ?? false, true)
+      if (evs.phase === 'Operational') return
+      view.isGathering = true
+      journal.add(step, { kind: 'gathering', isTokenLost: false, isFound: true })
     },
     received: ({ node, time }, from, message) => {
       const { kind } = message
@@ -101,6 +104,8 @@ export function watchMembers(journal: Journal): Watcher {
       // A join may come from the next incarnation of a node that has crashed.
       if (!view || kind === 'Join' || (view.isGathering && view.members.includes(from))) return
       view.heard.set(from, time)
+      const direct = view.contacts.get(from)
+      if (direct) direct.until = Math.max(direct.until, time)
       if (kind !== 'Token' || same(message, view.token?.message)) return
       // A new token has passed every member since the previous one. A satellite is heard by its parent, or else the ring vouches for it.
       const passed = view.token?.at ?? 0

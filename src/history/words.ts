@@ -1,4 +1,5 @@
 import { listed } from '../core/lists.ts'
+import type { Lack } from './coverage.ts'
 import type { Entry } from './entries.ts'
 import type { History } from './history.ts'
 import type { Outage } from './outages.ts'
@@ -21,11 +22,28 @@ export function clockText(at: number): string {
   return isoText(at).replace(/^.*T|\.\d+Z$/g, '')
 }
 
-/** The length of an outage, as a range if the monitors leave its beginning open. */
-export function downText({ from, until, doubt, reached }: Outage): string {
-  if (reached === undefined) return `at least ${lengthText(until - from - doubt)}`
+/** The length of an outage. It is a range if the monitors leave its beginning open, and a bound if the traces lack a part of it. */
+export function downText({ from, until, doubt, mayBeLonger, mayBeShorter }: Outage): string {
+  if (mayBeShorter) return mayBeLonger ? 'an unknown time' : `at most ${lengthText(until - from)}`
+  if (mayBeLonger) return `at least ${lengthText(until - from - doubt)}`
   return doubt > 2500 ? `${lengthText(until - from - doubt)} to ${lengthText(until - from)}` : lengthText(until - from)
 }
+
+/** `there is no trace of op2 and op3, and the trace of op1 ends at 10:00:05`. It is empty if nothing is missing. */
+export function lacksText(lacks: readonly Lack[]): string {
+  const absent = new Set(lacks.flatMap(one => (one.from === undefined && one.until === undefined ? one.name : [])))
+  const partial = lacks.flatMap(({ name, from, until }) => {
+    if (from === undefined) return until === undefined ? [] : `the trace of ${name} begins at ${clockText(until)}`
+    const gap =
+      until === undefined ? `ends at ${clockText(from)}` : `has a gap from ${clockText(from)} to ${clockText(until)}`
+    return `the trace of ${name} ${gap}`
+  })
+  const all = [...(absent.size > 0 ? [`there is no trace of ${listed([...absent], 5)}`] : []), ...new Set(partial)]
+  const shown = all.length > mostLacks ? [...all.slice(0, mostLacks), 'more is missing'] : all
+  return shown.join(', and ')
+}
+
+const mostLacks = 3
 
 /** `detection 8.1 s, fencing 3.1 s, start 0.3 s` */
 export function phasesText({ phases }: Outage): string {
@@ -51,7 +69,7 @@ export function entryText(history: History, entry: Entry): string | undefined {
     case 'quorum':
       return entry.isFound ? undefined : `${by} has ${entry.quorate ? '' : 'no '}quorum`
     case 'gathering':
-      return `${by} ${entry.isTokenLost ? 'lost the token' : 'began to form a new ring'}`
+      return entry.isFound ? undefined : `${by} ${entry.isTokenLost ? 'lost the token' : 'began to form a new ring'}`
     case 'lost':
       return `${by} lost ${nameOf(entry.node)}, which was last heard at ${clockText(entry.since)}`
     case 'shutdown':

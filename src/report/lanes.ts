@@ -23,7 +23,9 @@ interface Cited {
 
 export interface LaneAnswer {
   readonly time: string
-  readonly text: string
+  readonly what: string
+  readonly why: string
+  readonly over: string
   readonly chain: readonly (Cited & {
     readonly role: string
     readonly time: string
@@ -93,7 +95,7 @@ ${rowsHtml(given, cite)}
 type Cite = (one: Cited) => string
 
 function answerHtml(
-  { time, text, chain, replay, unknown }: LaneAnswer,
+  { time, what, why, over, chain, replay, unknown }: LaneAnswer,
   i: number,
   several: boolean,
   cite: Cite,
@@ -107,7 +109,10 @@ function answerHtml(
   })
   const replayed = replay ? replayHtml(replay, folder) : ''
   const open = unknown.map(one => `<p class="unknown"><b>Open:</b> ${xml(one)}</p>`)
-  const content = `<span class="soft">${i === 0 ? 'Answer' : 'Also'}${time === '' ? '' : `, ${xml(time)}`}</span> <strong>${xml(text)}</strong>`
+  const parts = Object.entries({ What: what, Why: why, Over: over }).flatMap(([label, text]) =>
+    text === '' ? [] : `<span class="part"><b>${label}:</b> <span>${xml(text)}</span></span>`,
+  )
+  const content = `<span class="soft">${i === 0 ? 'Answer' : 'Also'}${time === '' ? '' : `, ${xml(time)}`}</span> <strong>${parts.join(' ')}</strong>`
   return `<details class="answer"${i === 0 ? ' open' : ''}><summary>${content}</summary><ol>${links.join('')}</ol>${replayed}${open.join('')}</details>`
 }
 

@@ -34,20 +34,24 @@ const cib = (
   fencing: boolean,
   more: string,
   sections: string,
+  constraints: string,
 ) => `<cib><configuration><crm_config><cluster_property_set id="options">
 <nvpair id="fencing" name="stonith-enabled" value="${fencing}"/></cluster_property_set></crm_config><nodes/><resources>
 <primitive id="power" class="stonith" type="fence_trial"/>
 <primitive id="web" class="ocf" provider="muster" type="Trial"/>
-${more}</resources><constraints/>${sections}</configuration></cib>`
+${more}</resources><constraints>${constraints}</constraints>${sections}</configuration></cib>`
 
 /** Nodes that run a resource, with agents that take 30 ms, or 300 to stop, and devices that always work. */
-export function resources(fencing = true, { more = '', sections = '', names = [] as readonly string[] } = {}): Setup {
+export function resources(
+  fencing = true,
+  { more = '', sections = '', constraints = '', names = [] as readonly string[] } = {},
+): Setup {
   const running = new Map<NodeId, Set<string>>()
   return {
     stackOf: () => ({ name: 'CorosyncController', machines: controllerMachines }),
     configs: nodes => {
       const members = nodes.map(id => ({ id, name: names[id - 1] ?? `node-${id}` }))
-      const { cluster, diagnostics } = clusterOf(cib(fencing, more, sections), 'cib.xml', members)
+      const { cluster, diagnostics } = clusterOf(cib(fencing, more, sections, constraints), 'cib.xml', members)
       if (!cluster) throw new Error(diagnostics[0]?.message)
       return { Controller: { initial: cluster } }
     },
@@ -119,6 +123,16 @@ export const tickets: Setup = {
       acquireAfter: 500,
     },
   }),
+}
+
+/** Two sites of a ticket that only an operator moves. */
+export const manualTickets: Setup = {
+  stackOf: () => ({ name: 'ManualTickets', machines: ['ManualTicket'] }),
+  configs: () => ({ ManualTicket: { sites: setOf([1, 2]), renewalFreq: 1_500, timeout: 200, retries: 3 } }),
+  respond: (sim, node, step) => {
+    if (signalsOf(step).some(one => one.kind === 'Consult'))
+      sim.clock.at(sim.clock.now(), () => sim.signal(node, rec({ kind: 'Consulted', obstacle: null, available: true })))
+  },
 }
 
 /** Two parents, and a satellite as node 3. Connections are FIFO, and the scenario must signal the loss of one. */

@@ -26,7 +26,7 @@ export function incidentPage(folder: string): string {
 export async function incident(page: Page, check: Check): Promise<void> {
   const texts = (selector: string) =>
     page.evaluate(`[...document.querySelectorAll('${selector}')].map(one => one.textContent)`)
-  check('the answer', (await page.text('.answer strong')).startsWith('op3 was fenced by op1'), true)
+  check('the answer', (await page.text('.answer strong')).startsWith('What: op3 was fenced by op1'), true)
   check('the lanes', await texts('#heads b'), ['op1 (node 1)', 'op2 (node 2)', 'op3 (node 3)'])
   check('a track for each node', ((await texts('#names .name b')) as string[]).slice(0, 3), ['op1', 'op2', 'op3'])
   check('the outage is shaded, with its length', /^down about \d+ s$/.test(await page.text('#plot .length')), true)

@@ -5,7 +5,7 @@ import type { Ports } from '../../../src/runtime/host/ports.ts'
 import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
 import { linkMachines } from '../../../src/spec-loader/load.ts'
 import { segmentName } from '../../../src/trace/segments.ts'
-import { resources } from '../traces/setups.ts'
+import { resources, type Setup } from '../traces/setups.ts'
 import { boots, type RunPlan, simulateRun } from '../traces/simulate-run.ts'
 
 export interface Simulated {
@@ -17,6 +17,10 @@ export interface Simulated {
   /** The default is node-1, node-2 and so on. */
   readonly names?: readonly string[]
   readonly fencing?: boolean
+  /** Replaces the cluster of `web` and its nodes. */
+  readonly setup?: () => Setup
+  /** The name of each node's store, which is `node` by default. */
+  readonly recording?: string
 }
 
 const segmentMs = 600_000
@@ -28,14 +32,14 @@ const primitive = (_: unknown, i: number): string => `<primitive id="r${i}" clas
 /** Simulates a cluster with corosync's default timeouts. The store of node N is FOLDER/N/node. */
 export async function simulateStores(
   folder: string,
-  { nodes, resources: count, ms, acts, names = [], fencing = true }: Simulated,
+  { nodes, resources: count, ms, acts, names = [], fencing = true, setup, recording = 'node' }: Simulated,
 ): Promise<void> {
   const { program } = await loadDaemonSpecs()
   if (!program) throw new Error('the specs have errors')
   const segments = new Map<number, { readonly number: number; readonly time: number; text: string }>()
   function flush(node: number): void {
     const segment = segments.get(node)
-    const store = path.join(folder, String(node), 'node')
+    const store = path.join(folder, String(node), recording)
     mkdirSync(store, { recursive: true })
     if (segment) writeFileSync(path.join(store, segmentName(segment)), gzipSync(segment.text))
   }
@@ -57,8 +61,9 @@ export async function simulateStores(
   }
   const ids = Array.from({ length: nodes }, (_, i) => i + 1)
   simulateRun(await linkMachines(program), {
-    setup: () =>
-      resources(fencing, { more: Array.from({ length: count }, primitive).join(''), sections: sticky, names }),
+    setup:
+      setup ??
+      (() => resources(fencing, { more: Array.from({ length: count }, primitive).join(''), sections: sticky, names })),
     nodes,
     seed: 1,
     acts: [...boots(0, ...ids), ...acts, { at: ms, kind: 'heal' }],

@@ -141,7 +141,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   'operation-done': e =>
     e.name === 'migration'
       ? `${e.resource} was migrated to ${e.node}`
-      : `${e.resource} was ${done[e.action ?? '']} on ${e.node}`,
+      : `${e.isDevice && e.program === 'muster' ? 'the fence device ' : ''}${e.resource} was ${done[e.action ?? '']} on ${e.node}`,
   'agent-error': e =>
     `${e.unit ? `the unit ${e.unit}` : `the agent of ${e.resource ?? `guest ${e.name}`}`} on ${e.node} reported "${e.reason}"`,
   'exit-status': e => `the unit of corosync has the exit status ${e.count}`,

@@ -26,15 +26,18 @@ export function withTraces(logged: readonly Fact[], account: Account | undefined
   const { history } = account
   const toldOf = new Map<Entry, Told>()
   const members = new Map<string, readonly string[]>()
-  const all = history.entries.flatMap(entry => {
+  const devices = new Set(history.resources.flatMap(one => (one.isFenceDevice ? one.name : [])))
+  const stated = history.entries.flatMap(entry => {
     const host = history.nameOf(entry.by)
-    return statedBy(history, entry, members).map((stated): Fact => {
+    return statedBy(history, entry, members).map((fact): Fact => {
       const at = 'until' in entry && /^(?:action|stall|slow-save)$/.test(entry.kind) ? entry.until : entry.at
       const told = { file: `trace of ${host}`, line: entry.index, time: isoText(at), at }
       if (!toldOf.has(entry)) toldOf.set(entry, told)
-      return { node: history.nameOf(subjectOf(entry)), ...stated, program: 'muster', host, told, at, order: 0 }
+      const device = devices.has(fact.resource ?? '') && ({ isDevice: true } as const)
+      return { node: history.nameOf(subjectOf(entry)), ...fact, ...device, program: 'muster', host, told, at, order: 0 }
     })
   })
+  const all = stated.filter(one => one.at >= account.from - skew)
   const traced = all.slice(-mostFacts)
   const alike = groupedBy(traced, signatureOf)
   const own = logged.filter(one => one.program === 'muster')

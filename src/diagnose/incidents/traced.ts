@@ -1,8 +1,8 @@
 import type { Entry } from '../../history/entries.ts'
 import { type Account, type Incident, isGrave, latestOf } from '../../history/incidents.ts'
-import { latestAt, within } from '../../history/periods.ts'
-import { outageText, summaryOf } from '../../history/summary.ts'
-import { clockText, downText, isoText, phasesText } from '../../history/words.ts'
+import { within } from '../../history/periods.ts'
+import { hasFailed, outageText, summaryOf } from '../../history/summary.ts'
+import { clockText, downText, isoText, lacksText, phasesText } from '../../history/words.ts'
 import { describe } from '../facts/describe.ts'
 import { type Fact, skew } from '../facts/fact.ts'
 import { groupedBy } from '../grouped.ts'
@@ -95,12 +95,13 @@ function answerOf(account: Account, incident: Incident, { state, own, factOf, sa
   const ended = outages.every(one => one.reached) && (outages.length > 0 || (same[0]?.ended ?? true))
   const lengths = outages
     .slice(0, mostOutages)
+    .filter(one => !(one.mayBeLonger && one.mayBeShorter))
     .map(one => `${one.name} was down for ${downText(one)} (${phasesText(one)}).`)
-  const opening = ended ? `Yes, as of ${clockText(incident.until)}.` : 'Not when the traces end.'
-  const over =
-    outages.length === 0 && same[0]
-      ? same[0].over
-      : say([opening, ...lengths].join(' '), ...ends, nearest(incident.until))
+  const end = say([endText(incident, ended), ...lengths].join(' '), ...ends, nearest(incident.until))
+  // The start of a fence device restores no service.
+  const ofDevices = new Set(own.flatMap(one => (one.isDevice && one.kind === 'operation-done' ? one.told : [])))
+  const narratedEnd = outages.length === 0 ? same[0]?.over : undefined
+  const over = narratedEnd?.flatMap(one => (one.told.some(told => ofDevices.has(told)) ? end : one)) ?? end
   const starts = ends
     .filter(one => one.kind === 'operation-done')
     .map((one): Link => ({ role: 'recovery', text: describe(one), told: [one.told] }))
@@ -120,7 +121,7 @@ function answerOf(account: Account, incident: Incident, { state, own, factOf, sa
       : []),
     ...links.sort((a, b) => orderOf(a) - orderOf(b)),
     ...outages.slice(0, 2 * mostOutages).map((one): Link => {
-      const text = `${outageText(history, one)}: ${phasesText(one)}`
+      const text = [outageText(history, one), phasesText(one)].filter(Boolean).join(': ')
       return { role: 'outage', text, told: [nearest(one.from).told, nearest(one.until).told] }
     }),
   ]
@@ -132,7 +133,7 @@ function answerOf(account: Account, incident: Incident, { state, own, factOf, sa
     ended,
     what,
     why: why.length > 0 ? why : (same[0]?.why ?? []),
-    over,
+    over: [...new Set(over)],
     todo: [
       ...adviceOf(account, incident).flatMap(text => say(text, nearest(incident.from))),
       ...(kindOf(incident) === 'ticket' ? [] : same.flatMap(one => one.todo)),
@@ -141,6 +142,14 @@ function answerOf(account: Account, incident: Incident, { state, own, factOf, sa
     chain,
     unknown: [],
   }
+}
+
+/** An incident is over for clients when its last outage ends, even if a disk stays slow. */
+function endText({ outages, until }: Incident, ended: boolean): string {
+  const last = outages.length > 0 ? outages.reduce((at, one) => Math.max(at, one.until), 0) : until
+  if (ended) return `Yes, as of ${clockText(last)}.`
+  const open = outages.filter(one => !one.reached)
+  return open.length > 0 && open.every(one => one.mayBeShorter) ? 'The traces do not tell.' : 'Not when the traces end.'
 }
 
 function kindOf({ faults }: Incident): AnswerKind | undefined {
@@ -161,15 +170,15 @@ function causesOf({ history }: Account, incident: Incident, own: readonly Fact[]
   })
 }
 
-/** The facts of logs have no counterpart for these two. */
+/** The facts of logs have no counterpart for these. */
 function adviceOf({ history }: Account, incident: Incident): string[] {
-  return incident.faults.flatMap(fault => {
+  const lacks = lacksText(incident.outages.flatMap(one => one.lacks))
+  const advice = incident.faults.flatMap(fault => {
     if (fault.kind === 'lease')
       return `Check the member ${history.nameOf(fault.by)} and its network to the other members.`
-    const life = fault.kind === 'lost' && latestAt(history.all('traced', fault.node), fault.since)
-    const isSilent = life && life.until < Math.min(fault.at, fault.since + skew) && fault === incident.faults[0]
-    return isSilent
+    return fault.kind === 'lost' && fault === incident.faults[0] && hasFailed(history, fault)
       ? `The trace of ${history.nameOf(fault.node)} ends without a stop, as after a power loss, a crash or a kill. Read its journal, and the event log of its management controller or hypervisor.`
       : []
   })
+  return lacks ? [...advice.slice(0, 1), `Add the missing traces if they exist: ${lacks}.`] : advice
 }

@@ -3,6 +3,7 @@ import type { Diagnosis } from '../diagnosis.ts'
 import { duration } from '../duration.ts'
 import { describe } from '../facts/describe.ts'
 import { distinctBy, groupedBy } from '../grouped.ts'
+import { textOf } from '../incidents/answer.ts'
 import { timeOfLink } from '../incidents/chain.ts'
 import { clockOf } from '../incidents/sentences.ts'
 import type { ReplayedAnswer } from '../replay/replay.ts'
@@ -78,12 +79,13 @@ function lanesFor(moments: readonly Moment[], { tellers }: Diagnosis): { names: 
 }
 
 function answerOf(answer: ReplayedAnswer, rowOf: ReadonlyMap<string, number>): LaneAnswer {
-  const { time, text, unknown, replay } = answer
+  const { time, what, why, over, unknown, replay } = answer
   const chain = answer.chain.map(link => {
     const rows = link.told.flatMap(one => rowOf.get(placeOf(one)) ?? [])
     return { ...cite(link), role: link.role, inferred: link.inferred === true, time: timeOfLink(link), rows }
   })
-  return { time: clockOf(time), text, unknown, replay: replay && replayText(replay), chain }
+  const texts = { what: textOf(what), why: textOf(why), over: textOf(over) }
+  return { time: clockOf(time), ...texts, unknown, replay: replay && replayText(replay), chain }
 }
 
 function cite({ text, told }: Statement): { readonly text: string; readonly places: readonly string[] } {

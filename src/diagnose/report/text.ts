@@ -174,7 +174,7 @@ function answerLines(answer: ReplayedAnswer, cite: Cite, opening = ''): string[]
 
 /** Without a line about the state of a cluster, nothing shows that it was well. */
 function healthLines(
-  { state, outages, timeline }: Diagnosis,
+  { state, outages, timeline, missingTraces }: Diagnosis,
   answers: Shown[],
   isPartial: boolean,
   cite: Cite,
@@ -186,12 +186,12 @@ function healthLines(
     .sort((a, b) => isOff(b) - isOff(a))
     .slice(0, mostNext + 1)
   // A status does not show whether a node or resource was switched off on purpose.
-  const isDoubtful = error || isPartial || outages.length > 0 || shown.some(isOff)
+  const isDoubtful = error || isPartial || missingTraces || outages.length > 0 || shown.some(isOff)
   const isWell = !isDoubtful && (state.length > 0 || answers.some(isReported))
   const isLogged = timeline.some(({ program }) => !/^(?:status|configuration)$/.test(program))
   const sources = timeline.some(({ told }) => told.file.startsWith('trace of ')) ? 'these records' : 'these logs'
   const where = isPartial ? 'the files that were read' : isLogged ? sources : 'this output'
-  const verdict = `${isWell ? 'Muster recognises nothing wrong with the cluster' : 'No incident of the cluster was recognised'} in ${where}.`
+  const verdict = `${isWell ? 'Muster recognises nothing wrong with the cluster' : 'No incident of the cluster was recognised'} in ${where}${missingTraces ? `, but ${missingTraces}` : ''}.`
   const stops = answers.filter(({ fact }) => /shutdown|^stopped|^node-lost/.test(fact?.kind ?? ''))
   const harmless = [...[...stops, ...answers.filter(one => !isReported(one))].slice(0, 1), ...shown]
   const note: Statement[] = harmless.flatMap(({ what, why }) => [...what, ...why.filter(({ open }) => !open)])

@@ -54,7 +54,14 @@ export function tracksOfLogs(
     const [from, until] = [links[0]?.at, links.at(-1)?.at]
     if (from === undefined || until === undefined) return undefined
     const flags = events.slice(0, mostFlags).map(({ at, text }) => ({ at, text }))
-    return { from, until, sentence: what[0]?.text ?? '', isGrave: severity === 'fault', events: flags, outages: [] }
+    return {
+      from,
+      until,
+      sentence: what[0]?.text ?? '',
+      severity: severity === 'fault' ? 'outage' : 'minor',
+      events: flags,
+      outages: [],
+    }
   })
   const incidents = shown.filter(one => one !== undefined).sort((a, b) => a.from - b.from)
   const service: Track = { section: 'Service', name: 'outages', note: 'estimated', bars: inLanes(outages), marks: [] }

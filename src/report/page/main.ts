@@ -128,7 +128,7 @@ function draw(): void {
     left: whole(from),
     width: Math.max(3, whole(until) - whole(from)),
   })
-  const incidents = data.incidents.map(one => placed(make('div', one.isGrave ? 'grave' : 'planned'), box(one)))
+  const incidents = data.incidents.map(one => placed(make('div', `of-${one.severity}`), box(one)))
   by('overview').replaceChildren(placed(make('div', 'window'), box(frame)), ...incidents)
   Object.assign(plot.dataset, { from: frame.from, until: frame.until })
 }
@@ -137,7 +137,7 @@ function choose(item: Item | undefined, at: number | undefined): void {
   selected = item
   cursor = at
   const shown = data.incidents[incident]
-  const summary = shown ?? { ...all, sentence: '', isGrave: false, events: [], outages: [] }
+  const summary = shown ?? { ...all, sentence: '', severity: 'minor' as const, events: [], outages: [] }
   by('details').replaceChildren(...(item ? detailsOf(item) : shown ? eventsOf(shown) : []))
   by('status').replaceChildren(...(data.cluster && at !== undefined ? statusOf(data.cluster, at) : outagesOf(summary)))
   draw()

@@ -22,12 +22,12 @@ export interface Rejected {
 const mostIncidents = 500
 const mostItems = 30_000
 
-/** A page has room for a limited number of bars and marks, so `from` may be later than the beginning of the history. */
+/** A page has room for a limited number of bars and marks, so `from` may be later than that of the account. */
 export function tracksOf(account: Account, rejected: Rejected | undefined): Tracks {
   const all = allTracksOf(account, rejected)
   const ends = all.tracks.flatMap(({ bars, marks }) => [...bars.map(one => one.until), ...marks.map(one => one.at)])
-  const from = ends.sort((a, b) => b - a)[mostItems]
-  if (from === undefined || !all.cluster) return all
+  const from = Math.max(account.from, ends.sort((a, b) => b - a)[mostItems] ?? account.from)
+  if (from <= all.from || !all.cluster) return all
   const late = <S extends Period>(spans: readonly S[]): S[] => spans.filter(one => one.until >= from)
   const tracks = all.tracks.map(one => ({
     ...one,
@@ -78,10 +78,11 @@ function shownOf(account: Account, incident: Incident): Shown {
     from: Math.min(incident.from, events[0]?.at ?? incident.from),
     until: incident.until,
     sentence,
-    isGrave: isGrave(incident),
+    severity: !isGrave(incident) ? 'minor' : incident.outages.length > 0 ? 'outage' : 'fault',
     events: events.map(({ at, text, entry }) => ({ at, text, step: linkTo(history, { by: entry.by, at }) })),
     outages: incident.outages.map(one => {
-      const move = `${history.nameOf(one.left)} → ${one.reached ? history.nameOf(one.reached) : 'nowhere'}`
+      const target = one.reached ? history.nameOf(one.reached) : one.mayBeShorter ? 'unknown' : 'not started yet'
+      const move = `${history.nameOf(one.left)} → ${target}`
       return [one.name, move, downText(one), phasesText(one)]
     }),
   }
@@ -89,7 +90,7 @@ function shownOf(account: Account, incident: Incident): Shown {
 
 function shownRejection(history: History, { at, text, by }: Rejected): Shown {
   const events = [{ at, text: 'the rejected step', step: by === undefined ? by : linkTo(history, { by, at }) }]
-  return { from: at, until: at, sentence: `At ${clockText(at)} ${text}.`, isGrave: true, events, outages: [] }
+  return { from: at, until: at, sentence: `At ${clockText(at)} ${text}.`, severity: 'outage', events, outages: [] }
 }
 
 /** The periods in which a ring had a ticket in its CIB. */

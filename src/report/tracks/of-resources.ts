@@ -6,7 +6,7 @@ import type { Outage } from '../../history/outages.ts'
 import { firstWhere } from '../../history/periods.ts'
 import type { Service, Stay } from '../../history/services.ts'
 import { outageText } from '../../history/summary.ts'
-import { downText, lengthText, phasesText } from '../../history/words.ts'
+import { downText, lacksText, lengthText, phasesText } from '../../history/words.ts'
 import { colourOf, inLanes, type LooseBar, lanesIn, linkTo } from './layout.ts'
 import { detailsOf } from './of-nodes.ts'
 import type { Bar, Look, Mark, Track } from './tracks.ts'
@@ -157,15 +157,20 @@ function actionMark(history: History, action: Entry<'action'>): Mark {
 
 function outageBars(history: History, outage: Outage, lane: number): Bar[] {
   const { from, until, phases, left, reached } = outage
-  const rows = [['Phases', phasesText(outage)] as const]
+  const isUnseen = !reached && outage.mayBeShorter
+  const rows = [['Phases', phasesText(outage)] as const, ['Missing', lacksText(outage.lacks)] as const].filter(
+    ([, text]) => text,
+  )
   const step = linkTo(history, { by: reached ?? left, at: reached ? until : from })
   return [
     {
       from,
       until,
       lane,
-      look: 'outage',
-      label: `down ${downText(outage)}`,
+      look: isUnseen ? 'unknown' : 'outage',
+      label: isUnseen
+        ? 'unknown: it may run where no trace shows it'
+        : `down ${downText(outage).replace(/^an /, 'for an ')}`,
       details: { title: outageText(history, outage), rows, step },
     },
     ...phases.map(({ name, ...period }): Bar => {

@@ -70,7 +70,8 @@ export interface StepLink {
 /** An incident, or a rejected step. */
 export interface Shown extends Span {
   readonly sentence: string
-  readonly isGrave: boolean
+  /** `outage` also stands for a rejected step, and for a fault whose effect is unknown. After a `fault`, all resources kept running. */
+  readonly severity: 'outage' | 'fault' | 'minor'
   /** Each is drawn as a numbered line across all tracks. */
   readonly events: readonly { readonly at: number; readonly text: string; readonly step?: StepLink | undefined }[]
   readonly outages: readonly (readonly [name: string, move: string, length: string, phases: string])[]

@@ -1,6 +1,6 @@
+import { hasLeftCleanly } from '../../history/coverage.ts'
 import type { Entry, Key, Period } from '../../history/entries.ts'
 import type { History } from '../../history/history.ts'
-import { hasLeftCleanly } from '../../history/incidents.ts'
 import { latestAt, within } from '../../history/periods.ts'
 
 /** A period of a node's trace in which its ring, its quorum and its parent do not change. */
