@@ -96,7 +96,7 @@ function faultsOf(history: History): Fault[] {
   ]
 }
 
-/** Whether a lease whose trace ends was the last one. The CIB of its site shows if the member went on renewing it. */
+/** Whether a lease whose trace ends was the last one. The CIB of its site shows if the member kept renewing it. */
 function hasLapsed(history: History, lease: Entry<'lease'>): boolean {
   const next = successorOf(history, lease)
   const ring = history.ringOf(lease.by)

@@ -63,6 +63,6 @@ test('a manual ticket is owned until its revoke, which is no fault', async () =>
 test('a manual ticket does not expire when its owner falls silent', async () => {
   const run = await simulated('forced', { ...manual, acts: [grant(5000, 1), { ...crash, node: 1 }, grant(40_000, 2)] })
   expect(sentencesOf((await replayed([run])).account)).toEqual([
-    'At 00:00:29 the ticket member member 1 fell silent, site member 1 had not given up the manual ticket shop, and site member 2 took it over.',
+    'At 00:00:29 the ticket member member 1 fell silent, site member 1 still had the manual ticket shop, and site member 2 took it over.',
   ])
 })

@@ -176,7 +176,7 @@ function ticketsOf(history: History, incident: Incident): Clause[] {
     const subject = entry.unheard && incident.faults[0] === entry && leases.length === 1 ? 'it' : site(entry)
     const text = Number.isFinite(entry.until)
       ? `${subject} lost ticket ${entry.ticket} when its lease expired`
-      : `${subject} had not given up the manual ticket ${entry.ticket}`
+      : `${subject} still had the manual ticket ${entry.ticket}`
     return { entry, at, text }
   })
   const causes = leases.flatMap((entry): Clause[] => {
