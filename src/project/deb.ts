@@ -14,9 +14,12 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { packageRoot } from '../spec-loader/project.ts'
+import { changelogText, copyrightText } from './deb-documents.ts'
 import { manifest, packed } from './pack.ts'
 
 const home = 'usr/lib/muster-ha'
+/** The project has no address, so the default is in a reserved domain. */
+const maintainer = `${process.env.DEBFULLNAME ?? 'Muster maintainers'} <${process.env.DEBEMAIL ?? 'maintainers@muster.invalid'}>`
 
 /** Builds a Debian package of this checkout, with its dependencies and the Node.js that runs this. Returns the file. */
 export function buildDeb(folder: string, version: string = manifest().version): string {
@@ -28,6 +31,7 @@ export function buildDeb(folder: string, version: string = manifest().version): 
     addProgram(path.join(root, home))
     addSystemFiles(root)
     addHelp(root)
+    addDocuments(root, version)
     const kilobytes = Number.parseInt(run('du', '-sk', root), 10)
     write(path.join(root, 'DEBIAN/control'), control(version, architecture, kilobytes))
     run('chmod', '-R', 'u+w,go-w,a+rX', root)
@@ -42,16 +46,19 @@ export function buildDeb(folder: string, version: string = manifest().version): 
 function addProgram(to: string): void {
   mkdirSync(to, { recursive: true })
   execFileSync('tar', ['-xz', '--strip-components=1', '-C', to], { input: packed() })
-  const lock = JSON.parse(readFileSync(path.join(packageRoot(), 'package-lock.json'), 'utf8'))
-  for (const [module, { dev }] of Object.entries<{ readonly dev?: true }>(lock.packages)) {
-    const from = path.join(packageRoot(), module)
-    // The binaries of other platforms are listed, and not installed.
-    if (module !== '' && !dev && existsSync(from))
-      cpSync(from, path.join(to, module), { recursive: true, dereference: true })
-  }
+  for (const module of bundledModules())
+    cpSync(path.join(packageRoot(), module), path.join(to, module), { recursive: true, dereference: true })
   cpSync(process.execPath, path.join(to, 'node'))
   // Without koffi, a node has neither real-time priority nor corosync's client libraries.
   execFileSync(process.execPath, ['-e', "require('koffi')"], { cwd: to, stdio: 'pipe' })
+}
+
+function bundledModules(): string[] {
+  const lock = JSON.parse(readFileSync(path.join(packageRoot(), 'package-lock.json'), 'utf8'))
+  // The binaries of other platforms are listed, and not installed.
+  return Object.entries<{ readonly dev?: true }>(lock.packages).flatMap(([module, { dev }]) =>
+    module !== '' && !dev && existsSync(path.join(packageRoot(), module)) ? module : [],
+  )
 }
 
 function addSystemFiles(root: string): void {
@@ -71,9 +78,6 @@ function addSystemFiles(root: string): void {
   symlinkSync(`../${timer}`, path.join(units, 'timers.target.wants', timer))
   for (const script of ['postinst', 'prerm', 'postrm'])
     write(path.join(root, 'DEBIAN', script), source(`debian/${script}`), 0o755)
-  const licences = [path.join(packageRoot(), 'LICENSE'), licenceOfNode()].map(file => readFileSync(file, 'utf8'))
-  const modules = `The modules in /${home}/node_modules have their own licences, in their folders.\n`
-  write(path.join(root, 'usr/share/doc/muster-ha/copyright'), [modules, ...licences].join('\n'))
   mkdirSync(path.join(root, 'etc/muster'), { recursive: true })
 }
 
@@ -93,6 +97,16 @@ function addHelp(root: string): void {
     write(file, readFileSync(file, 'utf8').replaceAll('npx muster ', 'muster '))
 }
 
+function addDocuments(root: string, version: string): void {
+  const [folder, installed] = [path.join(root, 'usr/share/doc/muster-ha'), path.join(root, home)]
+  const modules = bundledModules().map(one => path.join(installed, one))
+  write(path.join(installed, 'LICENSE-nodejs'), readFileSync(licenceOfNode(), 'utf8'))
+  write(path.join(folder, 'copyright'), copyrightText(`/${home}`, modules))
+  write(path.join(folder, 'changelog'), changelogText(version, maintainer, new Date()))
+  write(path.join(folder, 'NEWS'), readFileSync(path.join(installed, 'src/docs/changelog.md'), 'utf8'))
+  run('gzip', '-9n', path.join(folder, 'changelog'), path.join(folder, 'NEWS'))
+}
+
 function licenceOfNode(): string {
   const places = ['../../LICENSE', '../../share/doc/nodejs/copyright', '../../share/doc/node/LICENSE']
   const found = places.map(one => path.join(process.execPath, one)).find(existsSync)
@@ -104,7 +118,7 @@ function control(version: string, architecture: string, kilobytes: number): stri
   return `Package: muster-ha
 Version: ${version}
 Architecture: ${architecture}
-Maintainer: ${process.env.DEBFULLNAME ?? 'Muster'} <${process.env.DEBEMAIL ?? 'root@localhost'}>
+Maintainer: ${maintainer}
 Installed-Size: ${kilobytes}
 Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6, systemd
 Recommends: resource-agents, fence-agents
