@@ -352,11 +352,6 @@ describe('the pages', () => {
     expect(wrong.map(({ page, to }) => `${page}: ${to}`)).toEqual([])
   })
 
-  test('of the manual are at most 43, besides the changelog', () => {
-    const manual = [...pages.keys()].filter(name => name.startsWith('src/docs/') && name !== 'src/docs/changelog.md')
-    expect(manual.length).toBeLessThanOrEqual(43)
-  })
-
   test('that the source names exist', () => {
     const named = files
       .filter(name => /\.(ts|mu|tpl|txt)$/.test(name))

@@ -142,6 +142,14 @@ describe('muster evidence', () => {
     )
   })
 
+  test('publishes the bounds without the lists of names', async () => {
+    const { root, run } = project({ 'a.md': '<!-- evidence bounds -->\n<!-- end -->' })
+    await run('evidence', '--page', `${root}/a.md`, '--write')
+    const page = readFileSync(`${root}/a.md`, 'utf8')
+    expect(page).toContain('- Most states: ')
+    expect(page).not.toMatch(/^- (Safety|Injected signals):/m)
+  })
+
   test('credits nothing to a deferred model', async () => {
     const { rows } = project({ 'spec/evidence.json': '\uFEFF{"deferred":["Fills","Leaks"]}' })
     expect(await rows()).toMatchObject([

@@ -57,7 +57,10 @@ function sizeText({ states, nodes }: Extent): string {
   return `${counted(states, 'state')}, ${counted(nodes, 'node')}`
 }
 
-function detailsText(row: Row): string {
+/** The details that a page about bounds leaves to the command's own output. */
+const inventories = ['Machines', 'Safety', 'Liveness', 'Injected signals', 'Mutants', 'Known violations']
+
+function detailsText(row: Row, omitted: readonly string[]): string {
   const { checks, mutation } = row
   const extentText = (one?: Extent): string =>
     one ? `\`${one.model}\` has ${[sizeText(one), ...one.bounds].join(', ')}` : ''
@@ -86,7 +89,9 @@ function detailsText(row: Row): string {
     ['Inconclusive', row.inconclusive.map(one => `${quoted([one.model])} is ${one.verdict}`).join(', ')],
     ['Known violations', row.violations.map(one => `${quoted([one.check])} (${one.properties.join(', ')})`).join(', ')],
   ]
-  const lines = items.filter(([, text]) => text !== '').map(([label, text]) => folded(`- ${label}: ${text}.`))
+  const lines = items
+    .filter(([label, text]) => text !== '' && !omitted.includes(label))
+    .map(([label, text]) => folded(`- ${label}: ${text}.`))
   return `### ${row.name}\n\n${lines.join('\n')}\n`
 }
 
@@ -94,21 +99,29 @@ function folded(line: string): string {
   return (line.match(/\S.{0,115}(?= |$)|\S+/g) ?? []).join('\n  ')
 }
 
-export function evidenceText(rows: readonly Row[]): string {
-  return [tableText(rows, Object.keys(columns) as (keyof typeof columns)[]), ...rows.map(detailsText)].join('\n')
+export function evidenceText(rows: readonly Row[], omitted: readonly string[] = []): string {
+  return [
+    tableText(rows, Object.keys(columns) as (keyof typeof columns)[]),
+    ...rows.map(row => detailsText(row, omitted)),
+  ].join('\n')
 }
 
-const marked = /^(\uFEFF?<!-- evidence( short| guarantees)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
+const marked = /^(\uFEFF?<!-- evidence( short| guarantees| bounds)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
 
 export function hasMarks(page: string): boolean {
   return page.search(marked) >= 0
 }
 
-/** Fills a page's sections from `<!-- evidence -->`, `<!-- evidence short -->` or `<!-- evidence guarantees -->` to `<!-- end -->`. */
+/** Fills a page's sections from `<!-- evidence -->` to `<!-- end -->`. The first mark may name the form `short`, `guarantees` or `bounds`. */
 export function withEvidence(page: string, rows: readonly Row[]): string {
   const short = ['Machine', 'Safety properties', 'Liveness', 'Conditions both ways', 'Mutants caught'] as const
   return page.replace(marked, (_, open: string, form: string | undefined, newline: string, end: string) => {
-    const text = form === ' short' ? tableText(rows, short) : form ? guaranteesText(rows) : evidenceText(rows)
+    const text =
+      form === ' short'
+        ? tableText(rows, short)
+        : form === ' guarantees'
+          ? guaranteesText(rows)
+          : evidenceText(rows, form ? inventories : [])
     return open + `\n${text}\n`.replaceAll('\n', newline) + end
   })
 }
