@@ -47,10 +47,19 @@ function addProgram(to: string): void {
   mkdirSync(to, { recursive: true })
   execFileSync('tar', ['-xz', '--strip-components=1', '-C', to], { input: packed() })
   for (const module of bundledModules())
-    cpSync(path.join(packageRoot(), module), path.join(to, module), { recursive: true, dereference: true })
+    cpSync(path.join(packageRoot(), module), path.join(to, module), {
+      recursive: true,
+      dereference: true,
+      filter: isNeeded,
+    })
   cpSync(process.execPath, path.join(to, 'node'))
   // Without koffi, a node has neither real-time priority nor corosync's client libraries.
   execFileSync(process.execPath, ['-e', "require('koffi')"], { cwd: to, stdio: 'pipe' })
+}
+
+/** Debian has glibc, and a module's hidden files are the settings of its authors' tools. */
+function isNeeded(file: string): boolean {
+  return !/^(?:\.|musl_)/.test(path.basename(file))
 }
 
 function bundledModules(): string[] {
