@@ -27,7 +27,7 @@ import {
  * probes each recorded resource. These functions decide when a record changes. `status` and `code` are as in `policy/ocf`.
  */
 
-/** `Remember` makes this call the resource's record. (spec/cluster/agent-calls.mu:11) */
+/** `Remember` makes this call the resource's record. */
 export type RecordChange = 'Remember' | 'Forget' | 'Keep'
 
 export const RecordChangeShape: EnumShape = {
@@ -36,35 +36,28 @@ export const RecordChangeShape: EnumShape = {
   cases: [{ name: 'Remember', fields: [] }, { name: 'Forget', fields: [] }, { name: 'Keep', fields: [] }],
 }
 
-/** spec/cluster/agent-calls.mu:13 */
 export function succeeded(status: number, code: number): boolean {
   return status === statusDone && code === exitOk
 }
 
-/**
- * Whether a monitor has found the resource running or promoted, possibly degraded.
- * (spec/cluster/agent-calls.mu:16)
- */
+/** Whether a monitor has found the resource running or promoted, possibly degraded. */
 export function foundActive(status: number, code: number): boolean {
   return status === statusDone && showsWorking(code)
 }
 
 /**
  * Whether a task may leave the resource active with the parameters of its call, even if it fails. After `expect`, a migration may.
- * (spec/cluster/agent-calls.mu:19)
  */
 export function activates(task: string): boolean {
   return among<string>(task, taskStart, taskExpect, taskMigrateFrom)
 }
 
-/** spec/cluster/agent-calls.mu:21 */
 export function isSuccessfulReload(task: string, status: number, code: number): boolean {
   return task === taskReloadAgent && succeeded(status, code)
 }
 
 /**
  * The change of the record in memory after a call. A failed probe leaves open whether the resource is active, unless the agent is missing.
- * (spec/cluster/agent-calls.mu:24)
  */
 export function activeRecordAfter(
   task: string,
@@ -83,25 +76,19 @@ export function activeRecordAfter(
   return task === taskStop && succeeded(status, code) ? 'Forget' : 'Keep'
 }
 
-/**
- * Fence devices do not outlive the daemon, and recurring operations change nothing.
- * (spec/cluster/agent-calls.mu:36)
- */
+/** Fence devices do not outlive the daemon, and recurring operations change nothing. */
 export function affectsInheritance(job: Job): boolean {
   return job.class !== 'stonith' && job.interval <= 0
 }
 
-/**
- * The change of the record on disk before a call, since the daemon may die while the agent runs.
- * (spec/cluster/agent-calls.mu:39)
- */
+/** The change of the record on disk before a call, since the daemon may die while the agent runs. */
 export function inheritedRecordBefore(job: Job): RecordChange {
   return affectsInheritance(job) && activates(job.task) ? 'Remember' : 'Keep'
 }
 
 /**
  * The change of the record on disk after a call. `asRecorded`: the call had the record's agent and parameters. A probe with others
- * proves nothing about a resource that a migration may have brought. (spec/cluster/agent-calls.mu:44)
+ * proves nothing about a resource that a migration may have brought.
  */
 export function inheritedRecordAfter(
   job: Job,
@@ -123,37 +110,33 @@ export function inheritedRecordAfter(
 
 /**
  * Whether the result of a probe with the configured parameters is discarded, and the probe repeated with the recorded ones.
- * (spec/cluster/agent-calls.mu:55)
  */
 export function repeatsAsRecorded(job: Job, status: number, code: number): boolean {
   return isAdoptingProbe(job) && !foundActive(status, code)
 }
 
-/** The probe by which the next incarnation looks for the job's resource. (spec/cluster/agent-calls.mu:58) */
+/** The probe by which the next incarnation looks for the job's resource. */
 export function inheritedProbe(job: Job): Job {
   return alter(job, { task: taskMonitor, expected: exitNotRunning })
 }
 
 /**
  * Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
- * demote and stop the resource. (spec/cluster/agent-calls.mu:62)
+ * demote and stop the resource.
  */
 export function usesRecordedCall(job: Job, class2: string, provider: string, type2: string): boolean {
   return job.task === taskStop ||
     (job.task === taskDemote || job.task === taskNotify) && !hasAgent(job, class2, provider, type2)
 }
 
-/**
- * Whether a job has the agent of a recorded call. Only then can their parameters be compared.
- * (spec/cluster/agent-calls.mu:67)
- */
+/** Whether a job has the agent of a recorded call. Only then can their parameters be compared. */
 export function hasAgent(job: Job, class2: string, provider: string, type2: string): boolean {
   return job.class === class2 && job.provider === provider && job.type === type2
 }
 
 /**
  * The parameters of such a job: the `recorded` ones, even if the CIB has changed. Of the `configured` ones, only those count that the
- * operation itself sets, and which therefore differ from the resource's. (spec/cluster/agent-calls.mu:72)
+ * operation itself sets, and which therefore differ from the resource's.
  */
 export function recordedParameters(
   recorded: SortedMap<string, string>,

@@ -15,11 +15,10 @@ const { int } = partialOps(file)
 /**
  * A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
  * has a few slots, and an action releases its slot when it ends or after `slotTime`.
- * (spec/cluster/agent-order.mu:19)
  */
 export type Lane = 'Starts' | 'Probes' | 'Stops' | 'Monitors'
 
-/** The treatment of an agent that an earlier incarnation has started. (spec/cluster/agent-order.mu:34) */
+/** The treatment of an agent that an earlier incarnation has started. */
 export type OrphanTreatment = 'Ended' | 'Await' | 'Kill'
 
 export const LaneShape: EnumShape = {
@@ -41,7 +40,7 @@ export const OrphanTreatmentShape: EnumShape = {
 
 /**
  * Whether a task cancels the recurring monitors of its resource instead of waiting for them. Otherwise a hanging monitor would delay
- * the stop that recovers from it. (spec/cluster/agent-order.mu:8)
+ * the stop that recovers from it.
  */
 export function interruptsMonitors(task: string): boolean {
   return task === taskStop || task === taskDemote
@@ -50,28 +49,24 @@ export function interruptsMonitors(task: string): boolean {
 /**
  * The time that an interrupted monitor has left to exit by itself. A monitor that finds a failure often writes a node attribute first,
  * and that write can cause the stop. Killing the monitor at once would lose the failure.
- * (spec/cluster/agent-order.mu:12)
  */
 export function interruptionDelay(): number {
   return 500
 }
 
-/** Stops and demotions may have a deadline, and they wait for notifications. (spec/cluster/agent-order.mu:15) */
+/** Stops and demotions may have a deadline, and they wait for notifications. */
 export function isUrgent(task: string): boolean {
   return interruptsMonitors(task) || task === taskNotify
 }
 
-/** spec/cluster/agent-order.mu:21 */
 export function laneOf(task: string, interval: number): Lane {
   return task === taskMonitor ? interval > 0 ? 'Monitors' : 'Probes' : isUrgent(task) ? 'Stops' : 'Starts'
 }
 
-/** spec/cluster/agent-order.mu:24 */
 export function slotsPerLane(cores: number): number {
   return int(2 * cores, '24:36')
 }
 
-/** spec/cluster/agent-order.mu:26 */
 export function slotTime(lane: Lane): number {
   if (lane === 'Starts') return 2000
   if (lane === 'Probes') return 500
@@ -81,7 +76,6 @@ export function slotTime(lane: Lane): number {
 
 /**
  * An orphan may run until its timeout, since an interrupted start can still bring up a daemon. `timeLeft` is in milliseconds.
- * (spec/cluster/agent-order.mu:37)
  */
 export function orphanTreatment(isRunning: boolean, timeLeft: number): OrphanTreatment {
   return !isRunning ? 'Ended' : timeLeft > 0 ? 'Await' : 'Kill'

@@ -31,7 +31,6 @@ const { itemAt, valueAt } = partialOps(file)
 /**
  * `exact` is the text that was set. Specs do not parse text, so the runtime supplies the `parsed` value and the meaning of the name:
  * `master-…` is a `promotion` score, and `#health…` counts towards the node's `health`.
- * (spec/cluster/attribute-values.mu:8)
  */
 export type AttributeValue = Rec & {
   readonly exact: string
@@ -42,7 +41,7 @@ export type AttributeValue = Rec & {
 
 /**
  * Queries return the `current` value. The scheduler sees the `written` value, which follows it after the delay `dampen`. A `private`
- * attribute is never written. (spec/cluster/attribute-values.mu:12)
+ * attribute is never written.
  */
 export type NodeAttribute = Rec & {
   readonly current: AttributeValue | null
@@ -54,7 +53,6 @@ export type NodeAttribute = Rec & {
 /**
  * Traces record `parsed` in clear, so the runtime masks it for a secret that no rule reads. `Reveal` replaces that mask once a rule
  * does. It has no effect on a value that has changed meanwhile, and is not dampened.
- * (spec/cluster/attribute-values.mu:16)
  */
 export type Assignment =
   | Rec & { readonly kind: 'Assign'; readonly value: AttributeValue }
@@ -62,7 +60,7 @@ export type Assignment =
   | Rec & { readonly kind: 'KeepValue' }
   | Rec & { readonly kind: 'Reveal'; readonly value: AttributeValue }
 
-/** Without `dampen`, the attribute keeps its present delay. (spec/cluster/attribute-values.mu:18) */
+/** Without `dampen`, the attribute keeps its present delay. */
 export type AttributeUpdate = Rec & {
   readonly node: NodeId
   readonly name: string
@@ -74,7 +72,6 @@ export type AttributeUpdate = Rec & {
 /**
  * A member's own attributes, as it reports them on a new ring. `since` identifies its incarnation: the sequence number of its first ring
  * with other nodes since it started or returned from fencing. `fenced` gives each fenced node's last ring before the fencing.
- * (spec/cluster/attribute-values.mu:28)
  */
 export type AttributeSnapshot = Rec & {
   readonly since: number
@@ -145,7 +142,6 @@ const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'da
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 
-/** spec/cluster/attribute-values.mu:30 */
 export function assigned(current: AttributeValue | null, assignment: Assignment): AttributeValue | null {
   if (assignment.kind === 'Assign') {
     const { value } = assignment
@@ -164,7 +160,7 @@ export function assigned(current: AttributeValue | null, assignment: Assignment)
   }
 }
 
-/** The attribute after an assignment, before any dampening ends. (spec/cluster/attribute-values.mu:38) */
+/** The attribute after an assignment, before any dampening ends. */
 export function withAssignment(attribute: NodeAttribute, assignment: Assignment): NodeAttribute {
   return alter(attribute, {
     current: assigned(attribute.current, assignment),
@@ -172,10 +168,7 @@ export function withAssignment(attribute: NodeAttribute, assignment: Assignment)
   })
 }
 
-/**
- * Predicts the values after some updates. Only an attribute without dampening is written at once.
- * (spec/cluster/attribute-values.mu:45)
- */
+/** Predicts the values after some updates. Only an attribute without dampening is written at once. */
 export function withUpdates(
   table: SortedMap<NodeId, SortedMap<string, NodeAttribute>>,
   updates: List<AttributeUpdate>,
@@ -201,7 +194,6 @@ export function withUpdates(
   return table2
 }
 
-/** spec/cluster/attribute-values.mu:59 */
 export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedMap<string, AttributeValue> {
   let all: SortedMap<string, AttributeValue> = emptyMap<string, AttributeValue>()
   for (const [name2, attribute] of pairs(attributes)) {
@@ -213,7 +205,7 @@ export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedM
   return all
 }
 
-/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:68) */
+/** Transient attributes override permanent ones of the same name. */
 export function withAttributes(node: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
   let node2: NodeEntry = node
   const block = Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapValues(values, v => v.parsed) })

@@ -61,6 +61,7 @@ import {
   type Synchronized,
   SynchronizedShape,
 } from '../cluster/messages.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Regular,
   RegularShape,
@@ -89,14 +90,12 @@ const { delay, min, valueAt } = partialOps(file)
 
 /**
  * `NotMember`: the node is offline. `TooMany`: it already has `mostAttributes`. `Congested`: `mostPendingUpdates` are waiting for a ring.
- * (spec/cluster/attributes.mu:18)
  */
 export type UpdateResult = 'Updated' | 'NotMember' | 'TooMany' | 'Congested'
 
 /**
  * Requests an update. The answer comes at once, even while the ring is re-forming, because an agent that waited would time out. The
  * update is still ordered before the result of that agent, and queries on this node already see it (`visible`).
- * (spec/cluster/attributes.mu:22)
  */
 export type UpdateAttribute = Rec & {
   readonly kind: 'UpdateAttribute'
@@ -104,7 +103,6 @@ export type UpdateAttribute = Rec & {
   readonly update: AttributeUpdate
 }
 
-/** spec/cluster/attributes.mu:23 */
 export type AttributeUpdated = Rec & {
   readonly kind: 'AttributeUpdated'
   readonly id: number
@@ -113,7 +111,6 @@ export type AttributeUpdated = Rec & {
 
 /**
  * Requests an update for an offline node, as Pacemaker's tools allow it. Only queries see the value, and only until that node joins.
- * (spec/cluster/attributes.mu:25)
  */
 export type UpdateOfflineAttribute = Rec & {
   readonly kind: 'UpdateOfflineAttribute'
@@ -121,10 +118,9 @@ export type UpdateOfflineAttribute = Rec & {
   readonly update: AttributeUpdate
 }
 
-/** `since` is the incarnation of the node for which the update is meant. (spec/cluster/attributes.mu:36) */
+/** `since` is the incarnation of the node for which the update is meant. */
 export type PendingUpdate = Rec & { readonly update: AttributeUpdate; readonly since: number }
 
-/** spec/cluster/attributes.mu:37 */
 export type DeliveredUpdate = Rec & { readonly from: NodeId; readonly id: number; readonly pending: PendingUpdate }
 
 export const UpdateResultShape: EnumShape = {
@@ -201,7 +197,7 @@ export const mostPendingUpdates: number = 10000
 /** The limit on attributes per node. */
 export const mostAttributes: number = 1000
 
-/** The scheduler never sees these values, so they are not dampened. (spec/cluster/attributes.mu:40) */
+/** The scheduler never sees these values, so they are not dampened. */
 export function withOfflineUpdates(
   table: SortedMap<NodeId, SortedMap<string, NodeAttribute>>,
   updates: List<AttributeUpdate>,
@@ -309,12 +305,10 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/attributes.mu:76 */
 function onTransitional(x: AttributesWork): void {
   x.become(36, 'Suspended')
 }
 
-/** spec/cluster/attributes.mu:77 */
 function onRegular(x: AttributesWork, { ring, members }: Regular): void {
   const { self, state } = x
   x.become(37, 'Suspended')
@@ -335,7 +329,6 @@ function onRegular(x: AttributesWork, { ring, members }: Regular): void {
 /**
  * This machine is below the controller in the stack, so each member sends its snapshot and its undelivered updates before its
  * status report. The first transition of the ring therefore sees every value that an agent has set before its result.
- * (spec/cluster/attributes.mu:92)
  */
 function onSynchronized(x: AttributesWork): void {
   const { self, state } = x
@@ -354,7 +347,6 @@ function onSynchronized(x: AttributesWork): void {
   }
 }
 
-/** spec/cluster/attributes.mu:121 */
 function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -401,7 +393,6 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
   }
 }
 
-/** spec/cluster/attributes.mu:137 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
   if (!x.asked(55, order.kind === 'ConfirmFenced')) return x.refuse(55) // the input does not report a fenced node
@@ -412,19 +403,16 @@ function onObey(x: AttributesWork, { order }: Obey): void {
   } else {}
 }
 
-/** spec/cluster/attributes.mu:153 */
 function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
   accept(x, id, update, get(visible(x), update.node), get(state.incarnations, update.node) ?? 0)
 }
 
-/** spec/cluster/attributes.mu:157 */
 function onUpdateOfflineAttribute(x: AttributesWork, { id, update }: UpdateOfflineAttribute): void {
   const { state } = x
   accept(x, id, update, get(state.ofOffline, update.node) ?? emptyMap<string, NodeAttribute>(), whileOffline)
 }
 
-/** spec/cluster/attributes.mu:229 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // only the member with the lowest id sends this, once all snapshots have arrived
@@ -437,7 +425,6 @@ function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
 
 /**
  * Builds the table from the members' snapshots. Attributes that date from before their node was fenced are dropped.
- * (spec/cluster/attributes.mu:100)
  */
 function mergeOfAttributes(x: AttributesWork): void {
   const { self, state } = x
@@ -479,7 +466,6 @@ function mergeOfAttributes(x: AttributesWork): void {
 
 /**
  * Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
- * (spec/cluster/attributes.mu:142)
  */
 function noteFenced(x: AttributesWork, node: NodeId): void {
   const { state } = x
@@ -491,7 +477,7 @@ function noteFenced(x: AttributesWork, node: NodeId): void {
   }
 }
 
-/** `known` has the present attributes of the update's node. (spec/cluster/attributes.mu:162) */
+/** `known` has the present attributes of the update's node. */
 function accept(
   x: AttributesWork,
   id: number,
@@ -515,7 +501,6 @@ function accept(
   }
 }
 
-/** spec/cluster/attributes.mu:178 */
 function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   const { state } = x
   x.emit(Announce$({
@@ -524,7 +509,6 @@ function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:182 */
 function deliver(x: AttributesWork, one: DeliveredUpdate): void {
   const { self, state } = x
   const update = one.pending.update
@@ -540,7 +524,6 @@ function deliver(x: AttributesWork, one: DeliveredUpdate): void {
 
 /**
  * As in Pacemaker, the first update of a name decides whether it is private, and all nodes share the name's dampening delay.
- * (spec/cluster/attributes.mu:194)
  */
 function apply(x: AttributesWork, update: AttributeUpdate): void {
   const { state } = x
@@ -599,10 +582,7 @@ function apply(x: AttributesWork, update: AttributeUpdate): void {
   }
 }
 
-/**
- * Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:225)
- */
+/** Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written. */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
@@ -614,7 +594,6 @@ function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): voi
 
 /**
  * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
- * (spec/cluster/attributes.mu:236)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -654,17 +633,14 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** Passes the written values to the controller. (spec/cluster/attributes.mu:249) */
+/** Passes the written values to the controller. */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
   x.emit(AttributesAre$({ kind: 'AttributesAre', written: keepPairs(all, (n, values) => size(values) !== 0) }))
 }
 
-/**
- * The table as queries on this node see it: with its own undelivered updates.
- * (spec/cluster/attributes.mu:176)
- */
+/** The table as queries on this node see it: with its own undelivered updates. */
 function visible({ state }: AttributesReading): SortedMap<NodeId, SortedMap<string, NodeAttribute>> {
   return withUpdates(state.table, new List<AttributeUpdate>(state.updates.values.map(p => p.update)))
 }
@@ -762,7 +738,6 @@ const rules: Rules<AttributesConfig, AttributesState> = {
   draft: (before, write) => produce<AttributesState, Open<AttributesState>>(before, write),
 }
 
-/** spec/cluster/attributes.mu:46 */
 export const Attributes: Machine<AttributesConfig, AttributesState, {
   hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute | UpdateOfflineAttribute,
   emits: AttributeUpdated | Announce | AttributesAre,
@@ -771,7 +746,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '3b1fa6f9eb307287ded4c27087e22711a6f398fe1fd44bf34b98a48babc274a3',
+  hash: $hashes['cluster/attributes.Attributes'],
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

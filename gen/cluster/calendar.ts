@@ -31,7 +31,6 @@ export const timeOfCompilation: LocalTime = LocalTime$({ utc: 0, offset: 0 })
  */
 export const toleratedSkew: number = 300
 
-/** spec/cluster/calendar.mu:15 */
 export function timeAfter(known: LocalTime | null, reading: LocalTime): LocalTime {
   if (known !== null) {
     if (reading.utc < known.utc && int(known.utc - reading.utc, '16:47') <= toleratedSkew) {
@@ -43,7 +42,6 @@ export function timeAfter(known: LocalTime | null, reading: LocalTime): LocalTim
   }
 }
 
-/** spec/cluster/calendar.mu:20 */
 export function calendarOf(cib: Cib): Calendar | null {
   const it = last(cib.constraints)
   if (it !== null && it.kind === 'DateRules') {
@@ -53,31 +51,27 @@ export function calendarOf(cib: Cib): Calendar | null {
   return null
 }
 
-/** spec/cluster/calendar.mu:25 */
 export function datesIn(cib: Cib): SortedSet<DateExpression> {
   const calendar = calendarOf(cib)
   if (calendar !== null) return calendar.dates
   return emptySet<DateExpression>()
 }
 
-/** The resources whose parameters depend on the time. (spec/cluster/calendar.mu:31) */
+/** The resources whose parameters depend on the time. */
 export function datedParameters(cib: Cib): SortedSet<string> {
   const calendar = calendarOf(cib)
   if (calendar !== null) return calendar.parameters
   return emptySet<string>()
 }
 
-/** Whether some date expression has another truth at `time` than the CIB stores. (spec/cluster/calendar.mu:37) */
+/** Whether some date expression has another truth at `time` than the CIB stores. */
 export function isOutdatedAt(cib: Cib, time: LocalTime): boolean {
   const calendar = calendarOf(cib)
   if (calendar !== null) return calendar.dates.items.some(date => holdsAt(date, time) !== holdsAt(date, calendar.time))
   return false
 }
 
-/**
- * For each date expression that can still change, the next time at which it may.
- * (spec/cluster/calendar.mu:43)
- */
+/** For each date expression that can still change, the next time at which it may. */
 export function upcomingChanges(cib: Cib, time: LocalTime): SortedSet<number> {
   return setOf<number>(
     datesIn(cib).items.filter(date => size(nextChanges(date, time)) !== 0).map(
@@ -86,7 +80,7 @@ export function upcomingChanges(cib: Cib, time: LocalTime): SortedSet<number> {
   )
 }
 
-/** The CIB with its date rules evaluated at `time`. (spec/cluster/calendar.mu:47) */
+/** The CIB with its date rules evaluated at `time`. */
 export function evaluatedAt(cib: Cib, time: LocalTime): Cib {
   return calendarOf(cib) === null
     ? cib
@@ -109,7 +103,6 @@ export function evaluatedAt(cib: Cib, time: LocalTime): Cib {
       })
 }
 
-/** spec/cluster/calendar.mu:64 */
 export function constraintAt(constraint: Constraint, time: LocalTime): Constraint {
   if (constraint.kind === 'Places') {
     const { _1: location } = constraint
@@ -122,12 +115,10 @@ export function constraintAt(constraint: Constraint, time: LocalTime): Constrain
   return constraint
 }
 
-/** spec/cluster/calendar.mu:70 */
 export function setsAt(sets: List<Block>, time: LocalTime): List<Block> {
   return new List<Block>(sets.items.map(one => alter(one, { rule: ruleAt(one.rule, time) })))
 }
 
-/** spec/cluster/calendar.mu:73 */
 export function ruleAt(rule: Rule, time: LocalTime): Rule {
   return nested(
     () => {

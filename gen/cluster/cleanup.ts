@@ -51,7 +51,7 @@ const { $attempt, itemAt, min, replaceAt } = partialOps(file)
 /**
  * A request for a cleanup. A field that is `None` selects everything. Unless `alone` is set, the request covers the whole group or clone
  * that contains the resource. With `refresh`, resources are probed again even where they have not failed. `task` and `interval` select
- * the failures of one operation. (spec/cluster/cleanup.mu:20)
+ * the failures of one operation.
  */
 export type CleanupRequest = Rec & {
   readonly resource: string | null
@@ -62,7 +62,6 @@ export type CleanupRequest = Rec & {
   readonly interval: number | null
 }
 
-/** spec/cluster/cleanup.mu:72 */
 export type Agent = Rec & {
   readonly resource: string
   readonly class: string
@@ -99,10 +98,7 @@ export const AgentShape: RecordShape = {
 const Agent$ = maker<Agent>('resource', 'class', 'provider', 'type')
 const Instance$ = maker<Instance>('name', 'number')
 
-/**
- * The resources that a cleanup covers, or `None` for all. The named one need not be configured any more.
- * (spec/cluster/cleanup.mu:30)
- */
+/** The resources that a cleanup covers, or `None` for all. The named one need not be configured any more. */
 export function resourcesOf(cleanup: CleanupRequest, cib: Cib): SortedSet<string> | null {
   const name2 = cleanup.resource ?? ''
   const named = setOf<number>(
@@ -117,17 +113,14 @@ export function resourcesOf(cleanup: CleanupRequest, cib: Cib): SortedSet<string
   return cleanup.resource === null ? null : union(below, setOf<string>([name2]))
 }
 
-/** spec/cluster/cleanup.mu:38 */
 export function selects(cleanup: CleanupRequest, task: string, interval: number): boolean {
   return (cleanup.task ?? task) === task && (cleanup.interval ?? interval) === interval
 }
 
-/** spec/cluster/cleanup.mu:40 */
 export function covers(names: SortedSet<string> | null, name2: string): boolean {
   return has(names ?? setOf<string>([name2]), name2)
 }
 
-/** spec/cluster/cleanup.mu:42 */
 export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet<string> | null): Own {
   return alter(own, {
     failures: new List<Failures>(
@@ -147,7 +140,6 @@ export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet
 /**
  * The inactive resources that a change of the configuration manages again. No monitor has watched them, and an operator may have started
  * them by hand. The end of maintenance mode does not count, as in Pacemaker: the operator asks for a refresh.
- * (spec/cluster/cleanup.mu:56)
  */
 export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<string> {
   const unmanaged = setOf<string>(
@@ -163,10 +155,7 @@ export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<strin
   )
 }
 
-/**
- * Marks the histories that show these resources as stopped, so that they are probed again. Their failures stay.
- * (spec/cluster/cleanup.mu:64)
- */
+/** Marks the histories that show these resources as stopped, so that they are probed again. Their failures stay. */
 export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
     histories: new List<History>(
@@ -175,10 +164,7 @@ export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/**
- * The marked histories of a node whose resource is configured, with the same agent.
- * (spec/cluster/cleanup.mu:75)
- */
+/** The marked histories of a node whose resource is configured, with the same agent. */
 export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
   const marked = new List<History>(own.histories.items.filter(h => h.cleanedUp))
   if (size(marked) === 0) {
@@ -188,14 +174,12 @@ export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
   return setOf<Instance>(marked.items.filter(h2 => has(agents, agentOf(h2))).map(h2 => instanceOf(h2)))
 }
 
-/** spec/cluster/cleanup.mu:81 */
 export function agentsIn(cib: Cib): SortedSet<Agent> {
   return setOf<Agent>(
     cib.resources.items.map(r => Agent$({ resource: r.name, class: r.class, provider: r.provider, type: r.type })),
   )
 }
 
-/** spec/cluster/cleanup.mu:83 */
 export function agentOf(h: History): Agent {
   return Agent$({ resource: h.name, class: h.class, provider: h.provider, type: h.type })
 }
@@ -204,7 +188,6 @@ export function agentOf(h: History): Agent {
  * For each online host, the inactive resources that the CIB now defines with another agent. Their histories and fail counts are deleted
  * before the scheduler runs. It would delete them too, but in a graph that already places the resources by those fail counts, and
  * starts them without a probe by the new agent. `NewAgentProbed` (cluster/models/settling) checks that.
- * (spec/cluster/cleanup.mu:88)
  */
 export function replacedAgents(cib: Cib): SortedMap<number, SortedSet<string>> {
   const agents = agentsIn(cib)
@@ -227,7 +210,6 @@ export function replacedAgents(cib: Cib): SortedMap<number, SortedSet<string>> {
   return replaced
 }
 
-/** spec/cluster/cleanup.mu:99 */
 export function withoutReplacedAgents(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const [n, names] of pairs(replacedAgents(cib2))) {
@@ -248,7 +230,6 @@ export function withoutReplacedAgents(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/cleanup.mu:106 */
 export function instanceOf(h: History): Instance {
   return Instance$({ name: h.name, number: h.number })
 }
@@ -259,7 +240,6 @@ export function instanceOf(h: History): Instance {
  *
  * An operator may have restarted an unmanaged resource by hand to apply new parameters. Its probe therefore tries those first, and the
  * resource counts as running with them if they find it, as in Pacemaker. `RefreshedAfterRestartByHand` (cluster/models/settling) checks that.
- * (spec/cluster/cleanup.mu:113)
  */
 export function ownProbesDue(host: number, cib: Cib, pinned: SortedSet<string>): List<Job> {
   const own = nodeHistoryOf(itemAt(cib.nodes, host, '114:27'))
@@ -286,7 +266,6 @@ export function ownProbesDue(host: number, cib: Cib, pinned: SortedSet<string>):
   )
 }
 
-/** spec/cluster/cleanup.mu:131 */
 export function unmanagedOn(host: number, cib: Cib): SortedSet<string> {
   const work = unpackConfiguration(cib)
   return setOf<string>(
@@ -294,7 +273,7 @@ export function unmanagedOn(host: number, cib: Cib): SortedSet<string> {
   )
 }
 
-/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:137) */
+/** The CIB without the marked histories that the scheduler has to probe. */
 export function withoutCleanedUp(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
@@ -319,7 +298,6 @@ export function withoutCleanedUp(cib: Cib): Cib {
 
 /**
  * Whether a history that awaits its probe still has a failure. The scheduler sees that only after the probe, and may then clear it.
- * (spec/cluster/cleanup.mu:151)
  */
 export function hidesFailure(cib: Cib): boolean {
   return cib.nodes.items.some(

@@ -409,6 +409,7 @@ import {
   unfencingProtocol,
 } from '../cluster/versions.ts'
 import { type NodesDown, NodesDownShape } from '../groups/view-filter-messages.ts'
+import { $hashes } from '../hashes.ts'
 import { type Cib, type Deletion, DeletionShape, type History, type Outcome, type Ticket } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import {
@@ -501,10 +502,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
 const file = 'spec/cluster/controller.mu'
 const { $attempt, delay, int, itemAt, max, maxOf, min, replaceAt, round, unmatched, valueAt } = partialOps(file)
 
-/**
- * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:76)
- */
+/** The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first. */
 export type Released = Rec & { readonly kind: 'Released' }
 
 export const ReleasedShape: RecordShape = { kind: 'record', name: 'Released', tag: true, fields: [] }
@@ -1230,20 +1228,17 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:217 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:218 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
   state.inherited = x.wrote(310, probes)
   state.survived = x.wrote(311, sameBoot)
 }
 
-/** spec/cluster/controller.mu:222 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(312, alter(state.replica, { cluster }))
@@ -1251,7 +1246,7 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 
 /**
  * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
- * (spec/cluster/controller/status-exchange.mu:26)
+ * (spec/cluster/controller/status-exchange.mu)
  */
 function onTransitional(x: ControllerWork, { members: along }: Transitional): void {
   const { state } = x
@@ -1260,7 +1255,7 @@ function onTransitional(x: ControllerWork, { members: along }: Transitional): vo
   state.members = x.wrote(314, emptySet<NodeId>())
 }
 
-/** spec/cluster/controller/status-exchange.mu:32 */
+/** spec/cluster/controller/status-exchange.mu */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -1271,7 +1266,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 /**
  * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
  * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
- * (spec/cluster/controller/status-exchange.mu:53)
+ * (spec/cluster/controller/status-exchange.mu)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
@@ -1289,7 +1284,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:59 */
+/** spec/cluster/controller/status-exchange.mu */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
   if (x.asked(319, !established)) {
@@ -1297,19 +1292,19 @@ function onStateSetAside(x: ControllerWork, { established }: StateSetAside): voi
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:63 */
+/** spec/cluster/controller/status-exchange.mu */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
   state.resetUnproven = x.wrote(321, true)
   state.mayHaveForgotten = x.wrote(322, true)
 }
 
-/** spec/cluster/controller/status-exchange.mu:68 */
+/** spec/cluster/controller/status-exchange.mu */
 function onAllKnowSatellites(x: ControllerWork): void {
   reportWhenSaved(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:150 */
+/** spec/cluster/controller/status-exchange.mu */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(323, now !== state.quorate)) return x.refuse(323) // the value is unchanged
@@ -1319,7 +1314,7 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:220 */
+/** spec/cluster/controller/status-exchange.mu */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
@@ -1330,7 +1325,7 @@ function onEnough(x: ControllerWork): void {
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster/controller/sightings.mu:38 */
+/** spec/cluster/controller/sightings.mu */
 function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   // it is not the save of the latest newcomer
@@ -1343,7 +1338,6 @@ function onSaveEnded(x: ControllerWork, { owner, number: number2 }: SaveEnded): 
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:229)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1503,10 +1497,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   }
 }
 
-/**
- * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:266)
- */
+/** Applies a delivered event. All members apply the same events in the same order. */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -1649,7 +1640,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:121)
+ * (spec/cluster/controller/results.mu)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
@@ -1666,7 +1657,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:137)
+ * (spec/cluster/controller/results.mu)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
@@ -1675,13 +1666,13 @@ function onFencingOver(x: ControllerWork, { node, action, done: done2 }: Fencing
   }
 }
 
-/** spec/cluster/controller/reboots.mu:11 */
+/** spec/cluster/controller/reboots.mu */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
   state.rebooting = x.wrote(384, put(state.rebooting, node, state.ring.seq))
 }
 
-/** spec/cluster/controller/reboots.mu:12 */
+/** spec/cluster/controller/reboots.mu */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
@@ -1689,7 +1680,7 @@ function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
-/** spec/cluster/controller/reboots.mu:16 */
+/** spec/cluster/controller/reboots.mu */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
   if (x.asked(386, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
@@ -1698,21 +1689,17 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   state.rebooting = x.wrote(387, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
-/**
- * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:329)
- */
+/** Multicasts the time, so that all members expire failures at the same point of the order. */
 function onClock(x: ControllerWork, { now }: Clock): void {
   if (!x.asked(388, sendsTicks(x))) return x.refuse(388) // another member keeps the time
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:333 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller/requests.mu:20 */
+/** spec/cluster/controller/requests.mu */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1782,7 +1769,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/controller/requests.mu:88 */
+/** spec/cluster/controller/requests.mu */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(394, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1799,7 +1786,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster/controller/requests.mu:94 */
+/** spec/cluster/controller/requests.mu */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
   if (!x.asked(397, !same(written, state.attributes))) return x.refuse(397) // nothing has changed
@@ -1817,7 +1804,7 @@ function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:108 */
+/** spec/cluster/controller/requests.mu */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   awaitTime(x, cluster.cib)
   reconfigure(x, cluster, changed)
@@ -1826,7 +1813,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
 /**
  * The satellite's report includes the outcome of the actions that were in flight. The satellite no longer needs to be fenced, so its
  * fencing steps are finished and the request to fence it is withdrawn.
- * (spec/cluster/controller/satellites.mu:62)
+ * (spec/cluster/controller/satellites.mu)
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
@@ -1862,7 +1849,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 
 /**
  * The transition stops waiting for the lost satellite's operations in flight (`index.flying`).
- * (spec/cluster/controller/satellites.mu:75)
+ * (spec/cluster/controller/satellites.mu)
  */
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
@@ -1908,7 +1895,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 
 /**
  * Stores on disk that these satellites may start resources on this ring, which invalidates any older belief that they are clean.
- * (spec/cluster/controller/satellites.mu:91)
+ * (spec/cluster/controller/satellites.mu)
  */
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
@@ -1922,13 +1909,13 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   )
 }
 
-/** spec/cluster/controller/satellites.mu:96 */
+/** spec/cluster/controller/satellites.mu */
 function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
   recordResult(x, node, job, ending)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/satellites.mu:101 */
+/** spec/cluster/controller/satellites.mu */
 function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
   beginShutdown(x, node)
   afterEvent(x)
@@ -1936,7 +1923,7 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 
 /**
  * Resumes transitions. `without` lists the satellites that are still in their grace period, and actions that depend on them wait.
- * (spec/cluster/controller/satellites.mu:107)
+ * (spec/cluster/controller/satellites.mu)
  */
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
@@ -1950,7 +1937,7 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   afterEvent(x)
 }
 
-/** spec/cluster/controller/shutdown.mu:19 */
+/** spec/cluster/controller/shutdown.mu */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
   if (!x.asked(415, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(415) // the request is not a shutdown
@@ -1962,7 +1949,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
 
 /**
  * The shutdown is escalated only if it is blocked. Actions in flight have their own timeouts.
- * (spec/cluster/controller/shutdown.mu:39)
+ * (spec/cluster/controller/shutdown.mu)
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
@@ -1976,7 +1963,7 @@ function onEscalation(x: ControllerWork): void {
 
 /**
  * The `shutdownBarrierId` barrier has been answered, so the node can exit.
- * (spec/cluster/controller/shutdown.mu:49)
+ * (spec/cluster/controller/shutdown.mu)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
   if (!x.asked(417, id === shutdownBarrierId)) return x.refuse(417) // the answer is for the runtime
@@ -1984,7 +1971,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster/controller/time.mu:77 */
+/** spec/cluster/controller/time.mu */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
   if (x.asked(418, state.phase === 'Acting')) {
@@ -1992,7 +1979,7 @@ function onNextReading(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/time.mu:81 */
+/** spec/cluster/controller/time.mu */
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
@@ -2046,14 +2033,14 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )
 }
 
-/** spec/cluster/controller/replanning.mu:41 */
+/** spec/cluster/controller/replanning.mu */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(423, state.phase === 'Acting')) return x.refuse(423) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
-/** spec/cluster/controller/roles.mu:30 */
+/** spec/cluster/controller/roles.mu */
 function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): void {
   const { self, state } = x
   if (!x.asked(424, size(instances) !== 0)) return x.refuse(424) // nothing was left active
@@ -2063,7 +2050,7 @@ function onActiveSinceBoot(x: ControllerWork, { instances }: ActiveSinceBoot): v
   )
 }
 
-/** spec/cluster/controller/plan-digests.mu:50 */
+/** spec/cluster/controller/plan-digests.mu */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
   if (x.asked(426, state.dissenter !== null)) {
@@ -2071,7 +2058,7 @@ function onRingRenewal(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/overdue-plans.mu:43 */
+/** spec/cluster/controller/overdue-plans.mu */
 function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanDelayed): void {
   const { config, state } = x
   // some member has no fallback
@@ -2094,14 +2081,14 @@ function onPlanDelayed(x: ControllerWork, { waited, vacating, afterHalt }: PlanD
   }
 }
 
-/** spec/cluster/controller/overdue-plans.mu:55 */
+/** spec/cluster/controller/overdue-plans.mu */
 function onPlanArrived(x: ControllerWork): void {
   const { state } = x
   state.delayedPlan = x.wrote(432, 'NoDelayedPlan')
   x.cancel(planWait)
 }
 
-/** spec/cluster/controller/overdue-plans.mu:60 */
+/** spec/cluster/controller/overdue-plans.mu */
 function onLeaseExpired(x: ControllerWork): void {
   const { state } = x
   if (x.asked(433, size(dependencies(state.replica.cluster.cib)) !== 0)) {
@@ -2109,22 +2096,22 @@ function onLeaseExpired(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/overdue-plans.mu:63 */
+/** spec/cluster/controller/overdue-plans.mu */
 function onGrantInDoubt(x: ControllerWork): void {
   hurryPlan(x)
 }
 
-/** spec/cluster/controller/overdue-plans.mu:73 */
+/** spec/cluster/controller/overdue-plans.mu */
 function onTicketWait(x: ControllerWork): void {
   abandonUrgentPlan(x)
 }
 
-/** spec/cluster/controller/overdue-plans.mu:79 */
+/** spec/cluster/controller/overdue-plans.mu */
 function onPlanWait(x: ControllerWork): void {
   abandonPlan(x, 'it has not ended in time')
 }
 
-/** spec/cluster/controller/overdue-plans.mu:89 */
+/** spec/cluster/controller/overdue-plans.mu */
 function onUrgency(x: ControllerWork): void {
   const { state } = x
   if (x.asked(434, state.phase === 'Waiting' || isVacating(planInput(x)))) {
@@ -2134,7 +2121,7 @@ function onUrgency(x: ControllerWork): void {
 
 /**
  * The message changes no member's report. It makes all of them plan again at the same point of the order.
- * (spec/cluster/controller/overdue-plans.mu:94)
+ * (spec/cluster/controller/overdue-plans.mu)
  */
 function onPlanPause(x: ControllerWork): void {
   const { self, state } = x
@@ -2146,7 +2133,7 @@ function onPlanPause(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:33 */
+/** spec/cluster/controller/transition.mu */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   if (x.asked(436, protocol < rolesProtocol && state.ringProtocol >= rolesProtocol && !state.fresh)) {
@@ -2155,7 +2142,7 @@ function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void
   state.ringProtocol = x.wrote(437, protocol)
 }
 
-/** spec/cluster/controller/status-exchange.mu:38 */
+/** spec/cluster/controller/status-exchange.mu */
 function suspend(x: ControllerWork): void {
   const { config, state } = x
   x.become(0, 'Waiting')
@@ -2175,7 +2162,7 @@ function suspend(x: ControllerWork): void {
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:72)
+ * (spec/cluster/controller/status-exchange.mu)
  */
 function sendStatusReport(x: ControllerWork): void {
   const { self, state } = x
@@ -2261,7 +2248,7 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:121)
+ * (spec/cluster/controller/status-exchange.mu)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -2276,7 +2263,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
- * (spec/cluster/controller/status-exchange.mu:132)
+ * (spec/cluster/controller/status-exchange.mu)
  */
 function admitSurvivors(x: ControllerWork): void {
   const { self, state } = x
@@ -2335,7 +2322,7 @@ function admitSurvivors(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:157)
+ * (spec/cluster/controller/status-exchange.mu)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
@@ -2443,7 +2430,7 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:208)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
@@ -2468,7 +2455,7 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** spec/cluster/controller/sightings.mu:21 */
+/** spec/cluster/controller/sightings.mu */
 function recordMembers(x: ControllerWork): void {
   const { state } = x
   state.seen = x.wrote(
@@ -2477,7 +2464,7 @@ function recordMembers(x: ControllerWork): void {
   )
 }
 
-/** Sends the status report, or has it wait for the save. (spec/cluster/controller/sightings.mu:24) */
+/** Sends the status report, or has it wait for the save. (spec/cluster/controller/sightings.mu) */
 function reportWhenSaved(x: ControllerWork): void {
   const { config, state } = x
   if (x.asked(54, config.awaitsSaves && !subset(state.members, state.companions))) {
@@ -2493,7 +2480,7 @@ function reportWhenSaved(x: ControllerWork): void {
   }
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:320) */
+/** Replaces a host's history in the replica, if the host is online. */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2515,7 +2502,7 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster/controller/results.mu:24)
+ * (spec/cluster/controller/results.mu)
  */
 function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { self, state } = x
@@ -2573,7 +2560,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:62)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -2618,7 +2605,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:79)
+ * (spec/cluster/controller/results.mu)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
@@ -2663,7 +2650,7 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:106) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
@@ -2693,7 +2680,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/controller/reboots.mu:23 */
+/** spec/cluster/controller/reboots.mu */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
   if (x.asked(85, node === self)) {
@@ -2701,7 +2688,7 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   }
 }
 
-/** spec/cluster/controller/reboots.mu:26 */
+/** spec/cluster/controller/reboots.mu */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
   if (x.asked(86, has(nodesBeingRebooted(state.reports), node))) {
@@ -2724,7 +2711,7 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:44)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId, undelayed: boolean): void {
   const { state } = x
@@ -2753,7 +2740,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:58 */
+/** spec/cluster/controller/requests.mu */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
@@ -2774,7 +2761,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:72)
+ * (spec/cluster/controller/requests.mu)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -2785,7 +2772,7 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:82)
+ * (spec/cluster/controller/requests.mu)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -2801,7 +2788,7 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
- * (spec/cluster/controller/requests.mu:114)
+ * (spec/cluster/controller/requests.mu)
  */
 function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
   const { state } = x
@@ -2848,7 +2835,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:136)
+ * (spec/cluster/controller/requests.mu)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
@@ -2861,7 +2848,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:155)
+ * (spec/cluster/controller/requests.mu)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2934,7 +2921,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 /**
  * Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`. `redefined` means
  * that resource parameters have changed, `acting` that this partition may fence, and `wait` is the grace period before a satellite
- * that has not reported is lost. (spec/cluster/controller/satellites.mu:27)
+ * that has not reported is lost. (spec/cluster/controller/satellites.mu)
  */
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
@@ -2966,7 +2953,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /**
  * A ring node is about to count as fenced. If it was a rival (see `cluster/planner/rivals`), the missing satellites may have followed
  * it. They accept a parent from a later ring at once, whereas they notice the silence of theirs only after a while.
- * (spec/cluster/controller/satellites.mu:44)
+ * (spec/cluster/controller/satellites.mu)
  */
 function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
@@ -3004,7 +2991,7 @@ function reconsiderSatellites(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:56) */
+/** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
   if (x.asked(115, has(state.remotes, host))) {
@@ -3018,7 +3005,7 @@ function commandSatellite(x: ControllerWork, host: number, directive: Directive)
 
 /**
  * Sets the node's `shutdown` attribute, so that the scheduler stops its resources. A node that the CIB lacks can exit at once.
- * (spec/cluster/controller/shutdown.mu:25)
+ * (spec/cluster/controller/shutdown.mu)
  */
 function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
@@ -3036,7 +3023,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/controller/time.mu:51 */
+/** spec/cluster/controller/time.mu */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(119, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
@@ -3050,7 +3037,7 @@ function sendCarryover(x: ControllerWork): void {
   }))
 }
 
-/** spec/cluster/controller/time.mu:56 */
+/** spec/cluster/controller/time.mu */
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
@@ -3066,7 +3053,7 @@ function adoptCarryover(x: ControllerWork): void {
   awaitTime(x, state.replica.cluster.cib)
 }
 
-/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu:68) */
+/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu) */
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
@@ -3075,7 +3062,7 @@ function awaitTime(x: ControllerWork, cib: Cib): void {
   requestReading(x)
 }
 
-/** spec/cluster/controller/time.mu:74 */
+/** spec/cluster/controller/time.mu */
 function requestReading(x: ControllerWork): void {
   const { self } = x
   if (x.asked(126, self === senior(x))) {
@@ -3085,7 +3072,7 @@ function requestReading(x: ControllerWork): void {
 
 /**
  * A rule that changes its truth has the effects of a change of the configuration.
- * (spec/cluster/controller/time.mu:98)
+ * (spec/cluster/controller/time.mu)
  */
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
@@ -3099,7 +3086,7 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
   }
 }
 
-/** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu:117) */
+/** Takes the date of a result into account, once the history has it. (spec/cluster/controller/time.mu) */
 function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const now = state.replica.cluster.cib.now
@@ -3134,7 +3121,7 @@ function noteDate(x: ControllerWork, node: NodeId, job: Job, ending: Ending): vo
 
 /**
  * If the senior's clock was ahead and has been corrected, the failures that got their dates from it follow.
- * (spec/cluster/controller/time.mu:129)
+ * (spec/cluster/controller/time.mu)
  */
 function takeBackDates(x: ControllerWork, now: number): void {
   const { state } = x
@@ -3161,7 +3148,7 @@ function takeBackDates(x: ControllerWork, now: number): void {
   }
 }
 
-/** spec/cluster/controller/time.mu:145 */
+/** spec/cluster/controller/time.mu */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
   if (!x.asked(137, size(names) !== 0)) return // no lock ends
@@ -3169,10 +3156,7 @@ function unlock(x: ControllerWork, names: SortedSet<string>): void {
   abortTransition(x, 'a shutdown lock has ended')
 }
 
-/**
- * As with `crm_resource --refresh`, a node that is offline has to be named.
- * (spec/cluster/controller/time.mu:152)
- */
+/** As with `crm_resource --refresh`, a node that is offline has to be named. (spec/cluster/controller/time.mu) */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
   if (!x.asked(139, size(state.locks) !== 0)) return // no resource is locked
@@ -3186,7 +3170,7 @@ function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: Sort
   )
 }
 
-/** spec/cluster/controller/replanning.mu:15 */
+/** spec/cluster/controller/replanning.mu */
 function arrange(x: ControllerWork, replans: List<Replan>): void {
   const { self, state } = x
   for (const replan of replans.items) {
@@ -3215,7 +3199,7 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
 
 /**
  * Replaces the arrangements of the previous plan. Nodes that pause keep their timer, or frequent plans would prolong it for ever.
- * (spec/cluster/controller/replanning.mu:28)
+ * (spec/cluster/controller/replanning.mu)
  */
 function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
@@ -3228,7 +3212,7 @@ function rearrange(x: ControllerWork, replans: List<Replan>): void {
   arrange(x, replans)
 }
 
-/** spec/cluster/controller/replanning.mu:35 */
+/** spec/cluster/controller/replanning.mu */
 function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): void {
   const { state } = x
   // the promotion is repeated at once
@@ -3255,14 +3239,14 @@ function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): vo
   )
 }
 
-/** spec/cluster/controller/replanning.mu:45 */
+/** spec/cluster/controller/replanning.mu */
 function endPause(x: ControllerWork): void {
   const { state } = x
   state.pausedPromotions = x.wrote(146, emptyMap<string, SortedSet<NodeId>>())
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
-/** Whether an operation may begin. `id` is its step, if it has one. (spec/cluster/controller/activation.mu:43) */
+/** Whether an operation may begin. `id` is its step, if it has one. (spec/cluster/controller/activation.mu) */
 function passGate(x: ControllerWork, host: number, job: Job, route: Route | null, id: number | null): boolean {
   const { state } = x
   const node = nodeAt(x, host)
@@ -3297,7 +3281,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
   return true
 }
 
-/** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu:64) */
+/** Drops the step of an unfencing that the gate refuses. (spec/cluster/controller/activation.mu) */
 function guardUnfencing(x: ControllerWork, host: number, id: number): void {
   const node = nodeAt(x, host)
   if (!x.asked(149, stopDueBeforeUnfencing(gateView(x), node) !== null)) return // no failed instance is left there
@@ -3315,7 +3299,7 @@ function guardUnfencing(x: ControllerWork, host: number, id: number): void {
 
 /**
  * Removes a refused step and those that wait for it. The rest of the transition continues.
- * (spec/cluster/controller/activation.mu:72)
+ * (spec/cluster/controller/activation.mu)
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
@@ -3334,7 +3318,7 @@ function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void
   arrange(x, replansAtRefusal(state.steps))
 }
 
-/** spec/cluster/controller/activation.mu:79 */
+/** spec/cluster/controller/activation.mu */
 function reportIfNeverQuorate(x: ControllerWork): void {
   const { state } = x
   // the gate does not need to know
@@ -3347,7 +3331,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 
 /**
  * Begins an action as if the scheduler had put it at this point of its graph.
- * (spec/cluster/controller/activation.mu:86)
+ * (spec/cluster/controller/activation.mu)
  */
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
@@ -3361,7 +3345,7 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   )
 }
 
-/** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu:36) */
+/** `target` is as in `refusalOf`. (spec/cluster/controller/roles.mu) */
 function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): void {
   const { state } = x
   if (!x.asked(155, job.class !== 'stonith' && cancelsMonitors(job))) return // the operation changes no role
@@ -3376,7 +3360,7 @@ function raiseRole(x: ControllerWork, node: NodeId, job: Job, target: NodeId): v
   }
 }
 
-/** spec/cluster/controller/roles.mu:44 */
+/** spec/cluster/controller/roles.mu */
 function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/roles.mu:45:13')
@@ -3401,7 +3385,7 @@ function updateRole(x: ControllerWork, node: NodeId, job: Job, ending: Ending): 
 
 /**
  * Brings the records of these nodes up to date with their histories in the replica.
- * (spec/cluster/controller/roles.mu:58)
+ * (spec/cluster/controller/roles.mu)
  */
 function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   const { state } = x
@@ -3429,7 +3413,7 @@ function reconcileRoles(x: ControllerWork, nodes: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/cluster/controller/roles.mu:70 */
+/** spec/cluster/controller/roles.mu */
 function reportRoles(x: ControllerWork): void {
   const { config, state } = x
   // there is nothing to report
@@ -3449,7 +3433,7 @@ function reportRoles(x: ControllerWork): void {
 
 /**
  * The members of an older ring must plan alike, so they cannot refuse what its oldest member admits.
- * (spec/cluster/controller/roles.mu:77)
+ * (spec/cluster/controller/roles.mu)
  */
 function reportDroppedRoles(x: ControllerWork): void {
   const { state } = x
@@ -3458,7 +3442,7 @@ function reportDroppedRoles(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/roles.mu:83 */
+/** spec/cluster/controller/roles.mu */
 function mergeRoles(x: ControllerWork): void {
   const { self, state } = x
   if (x.asked(164, state.ringProtocol >= rolesProtocol)) {
@@ -3498,7 +3482,7 @@ function mergeRoles(x: ControllerWork): void {
   reconcileRoles(x, keysOf(state.replica.cluster.hosts))
 }
 
-/** spec/cluster/controller/roles.mu:102 */
+/** spec/cluster/controller/roles.mu */
 function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: NodeId): void {
   const { state } = x
   // the gate has no such record
@@ -3515,7 +3499,7 @@ function confirmRole(x: ControllerWork, confirmation: RoleConfirmation, origin: 
 
 /**
  * Whether the records confirm the scheduler's view that nothing runs with this ticket.
- * (spec/cluster/controller/roles.mu:125)
+ * (spec/cluster/controller/roles.mu)
  */
 function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
   const { state } = x
@@ -3526,14 +3510,14 @@ function confirmsVacancy(x: ControllerWork, ticket: string): boolean {
   return size(holders) === 0
 }
 
-/** spec/cluster/controller/deletions.mu:16 */
+/** spec/cluster/controller/deletions.mu */
 function recordDeletions(x: ControllerWork, before2: Cib, changed: SortedSet<string>): void {
   const { state } = x
   state.deletions = x.wrote(173, union(state.deletions, deletionsBetween(before2, state.replica.cluster.cib, changed)))
   shareDeletions(x)
 }
 
-/** spec/cluster/controller/deletions.mu:21 */
+/** spec/cluster/controller/deletions.mu */
 function reportDeletions(x: ControllerWork): void {
   const { state } = x
   // there is nothing to report
@@ -3546,7 +3530,7 @@ function reportDeletions(x: ControllerWork): void {
 
 /**
  * Puts the records into the replica, where the planner and the status find them.
- * (spec/cluster/controller/deletions.mu:27)
+ * (spec/cluster/controller/deletions.mu)
  */
 function shareDeletions(x: ControllerWork): void {
   const { state } = x
@@ -3564,7 +3548,7 @@ function shareDeletions(x: ControllerWork): void {
   )
 }
 
-/** spec/cluster/controller/deletions.mu:35 */
+/** spec/cluster/controller/deletions.mu */
 function forgetFinishedDeletions(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(177, size(state.deletions) !== 0)) return // no deletion is in progress
@@ -3578,7 +3562,7 @@ function forgetFinishedDeletions(x: ControllerWork): void {
 
 /**
  * The fallback must differ from a plan with the same steps, because the members would go on differently. A marker sees to that.
- * (spec/cluster/controller/plan-digests.mu:29)
+ * (spec/cluster/controller/plan-digests.mu)
  */
 function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { config, self, state } = x
@@ -3603,7 +3587,7 @@ function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   x.emit(Announce$({ kind: 'Announce', word: PlanDigest$({ kind: 'PlanDigest', ring: state.ring, digest }) }))
 }
 
-/** spec/cluster/controller/plan-digests.mu:38 */
+/** spec/cluster/controller/plan-digests.mu */
 function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   const { self, state } = x
   if (!x.asked(182, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
@@ -3624,7 +3608,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
   }
 }
 
-/** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu:30) */
+/** The plan to execute, unless the fallback applies. (spec/cluster/controller/failed-plans.mu) */
 function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null {
   const { config, self, state } = x
   if (x.asked(186, !config.survivesFailedPlans || state.ringProtocol < fallbackProtocol)) {
@@ -3659,7 +3643,7 @@ function tryToPlan(x: ControllerWork, input2: PlanInput): TransitionPlan | null 
   return null
 }
 
-/** spec/cluster/controller/failed-plans.mu:54 */
+/** spec/cluster/controller/failed-plans.mu */
 function reportIfUnableToPlan(x: ControllerWork): void {
   const { state } = x
   if (x.asked(195, state.planFailed && state.ringProtocol >= fallbackProtocol)) {
@@ -3667,7 +3651,7 @@ function reportIfUnableToPlan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/failed-plans.mu:60 */
+/** spec/cluster/controller/failed-plans.mu */
 function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   const { state } = x
   state.unableToPlan = x.wrote(
@@ -3679,7 +3663,7 @@ function notePlanner(x: ControllerWork, node: NodeId, able: boolean): void {
   }
 }
 
-/** spec/cluster/controller/failed-plans.mu:65 */
+/** spec/cluster/controller/failed-plans.mu */
 function beginFallback(x: ControllerWork, input2: PlanInput): void {
   const { state } = x
   beginSteps(x, fallbackSteps(input2), true)
@@ -3710,7 +3694,7 @@ function beginFallback(x: ControllerWork, input2: PlanInput): void {
   }))
 }
 
-/** spec/cluster/controller/overdue-plans.mu:65 */
+/** spec/cluster/controller/overdue-plans.mu */
 function hurryPlan(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(206, state.delayedPlan === 'PatientPlan')) return // no plan is delayed, or it is urgent already
@@ -3724,7 +3708,7 @@ function hurryPlan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/overdue-plans.mu:74 */
+/** spec/cluster/controller/overdue-plans.mu */
 function abandonUrgentPlan(x: ControllerWork): void {
   const { state } = x
   if (x.asked(210, state.delayedPlan === 'UrgentPlan')) {
@@ -3732,7 +3716,7 @@ function abandonUrgentPlan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/overdue-plans.mu:81 */
+/** spec/cluster/controller/overdue-plans.mu */
 function abandonPlan(x: ControllerWork, why: string): void {
   const { state } = x
   state.delayedPlan = x.wrote(211, 'NoDelayedPlan')
@@ -3744,7 +3728,7 @@ function abandonPlan(x: ControllerWork, why: string): void {
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:42)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
@@ -3755,7 +3739,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:49)
+ * (spec/cluster/controller/transition.mu)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
@@ -3796,7 +3780,7 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:81)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -3856,7 +3840,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:119)
+ * (spec/cluster/controller/transition.mu)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -3879,7 +3863,7 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:131) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:20').deed)
@@ -3897,7 +3881,7 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:139) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:140:16')
@@ -3925,7 +3909,7 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:150) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
@@ -3950,7 +3934,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:169)
+ * (spec/cluster/controller/transition.mu)
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(247, size(unblockedLasting(x)) !== 0); turn++) {
@@ -3963,7 +3947,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:177)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -3985,7 +3969,7 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:190)
+ * (spec/cluster/controller/transition.mu)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
@@ -3997,7 +3981,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster/controller/transition.mu:224 */
+/** spec/cluster/controller/transition.mu */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
   forgetFinishedDeletions(x)
@@ -4023,7 +4007,7 @@ function computeTransition(x: ControllerWork): void {
   } else {}
 }
 
-/** spec/cluster/controller/transition.mu:240 */
+/** spec/cluster/controller/transition.mu */
 function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallback: boolean): void {
   const { state } = x
   sendDigest(x, planned, isFallback)
@@ -4037,7 +4021,7 @@ function beginSteps(x: ControllerWork, planned: SortedMap<number, Step>, isFallb
   state.backlog = x.wrote(263, emptyMap<number, List<number>>())
 }
 
-/** spec/cluster/controller/transition.mu:252 */
+/** spec/cluster/controller/transition.mu */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
@@ -4092,7 +4076,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:307)
+ * (spec/cluster/controller/transition.mu)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
@@ -4137,7 +4121,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:333)
+ * (spec/cluster/controller/transition.mu)
  */
 function fire(x: ControllerWork, id: number): void {
   const { self, state } = x
@@ -4258,7 +4242,7 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:388 */
+/** spec/cluster/controller/transition.mu */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
@@ -4268,7 +4252,7 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:393 */
+/** spec/cluster/controller/transition.mu */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
@@ -4281,7 +4265,7 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:401)
+ * (spec/cluster/controller/transition.mu)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -4305,20 +4289,17 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:197) */
+/** This node's host index, if the CIB lists it. */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:199) */
+/** The ring counts as quorate only if every member has reported quorum. */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/**
- * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:201)
- */
+/** The last transition is complete and no other is due, like Pacemaker's S_IDLE. */
 function idle(x: ControllerReading): boolean {
   const { state } = x
   return state.phase === 'Acting' &&
@@ -4331,29 +4312,28 @@ function idle(x: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:211) */
+/** The cluster properties. */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:213) */
+/** A node's history after the result of an operation. */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:215 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
-/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:148) */
+/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
   return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:197)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -4365,14 +4345,14 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:318) */
+/** A host's history in the replica. */
 function hostHistory({ state }: ControllerReading, host: number): Own {
   return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '318:58'))
 }
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:129)
+ * (spec/cluster/controller/results.mu)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -4389,7 +4369,7 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
 
 /**
  * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
- * (spec/cluster/controller/requests.mu:145)
+ * (spec/cluster/controller/requests.mu)
  */
 function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolean {
   const { state } = x
@@ -4405,7 +4385,7 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
     before2.cib.nodes.items.some(other => other.name === name2 && !isClean(other))
 }
 
-/** The members and the online satellites. (spec/cluster/controller/satellites.mu:22) */
+/** The members and the online satellites. (spec/cluster/controller/satellites.mu) */
 function online({ state }: ControllerReading): SortedSet<NodeId> {
   return union(
     state.members,
@@ -4419,14 +4399,14 @@ function online({ state }: ControllerReading): SortedSet<NodeId> {
 
 /**
  * The `shutdown-escalation` property. A value that leaves no time for a stop counts as the default.
- * (spec/cluster/controller/shutdown.mu:14)
+ * (spec/cluster/controller/shutdown.mu)
  */
 function patience(x: ControllerReading): number {
   const given2 = durationValue(settings(x), 'shutdown-escalation', 0)
   return given2 > 0 ? int(given2 * 1, 'spec/cluster/controller/shutdown.mu:16:30') : 1200000
 }
 
-/** spec/cluster/controller/time.mu:41 */
+/** spec/cluster/controller/time.mu */
 function senior({ self, state }: ControllerReading): NodeId {
   return first(
     new List<NodeId>(
@@ -4441,14 +4421,14 @@ function senior({ self, state }: ControllerReading): NodeId {
 
 /**
  * Whether a node's clock can advance the cluster's time. In earlier releases any node's could.
- * (spec/cluster/controller/time.mu:43)
+ * (spec/cluster/controller/time.mu)
  */
 function keepsTime(x: ControllerReading, node: NodeId): boolean {
   const { state } = x
   return state.ringProtocol < seniorClockProtocol || node === senior(x)
 }
 
-/** spec/cluster/controller/time.mu:44 */
+/** spec/cluster/controller/time.mu */
 function sendsTicks(x: ControllerReading): boolean {
   const { self, state } = x
   return state.ringProtocol < seniorClockProtocol
@@ -4456,14 +4436,14 @@ function sendsTicks(x: ControllerReading): boolean {
     : state.phase === 'Acting' && self === senior(x)
 }
 
-/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu:47) */
+/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu) */
 function atClusterTime({ state }: ControllerReading, cib: Cib): Cib {
   return evaluatedAt(cib, state.time ?? timeOfCompilation)
 }
 
 /**
  * As in Pacemaker, the transition is completed first. Otherwise a short timeout would withdraw the fencing after every failed stop.
- * (spec/cluster/controller/time.mu:110)
+ * (spec/cluster/controller/time.mu)
  */
 function isExpiryDue(x: ControllerReading, now: number): boolean {
   const { state } = x
@@ -4472,18 +4452,18 @@ function isExpiryDue(x: ControllerReading, now: number): boolean {
 
 /**
  * Dates a failure no earlier than the cluster's time. If its node's clock is behind, it would otherwise expire before any recovery.
- * (spec/cluster/controller/time.mu:113)
+ * (spec/cluster/controller/time.mu)
  */
 function notBackdated({ state }: ControllerReading, job: Job, ending: Ending): Ending {
   return failed(job, ending) ? alter(ending, { at: Math.max(ending.at, state.replica.cluster.cib.now) }) : ending
 }
 
-/** spec/cluster/controller/time.mu:156 */
+/** spec/cluster/controller/time.mu */
 function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId): boolean {
   return cleanupEndsLock(cleanup.refresh, cleanup.node === null ? null : cleanup.node === node, has(online(x), node))
 }
 
-/** spec/cluster/controller/activation.mu:31 */
+/** spec/cluster/controller/activation.mu */
 function nodeAt({ state }: ControllerReading, host: number): NodeId {
   return min(
     setOf<NodeId>(pairs(state.replica.cluster.hosts).filter(([n, h]) => h === host).map(([n, h]) => n)),
@@ -4491,7 +4471,7 @@ function nodeAt({ state }: ControllerReading, host: number): NodeId {
   )
 }
 
-/** spec/cluster/controller/activation.mu:33 */
+/** spec/cluster/controller/activation.mu */
 function gateView({ state }: ControllerReading): GateView {
   return GateView$({
     cluster: withTransientAttributes(state.replica.cluster, state.attributes),
@@ -4504,7 +4484,7 @@ function gateView({ state }: ControllerReading): GateView {
 
 /**
  * The records that count. Without fencing, a node that is offline is taken to run nothing.
- * (spec/cluster/controller/roles.mu:113)
+ * (spec/cluster/controller/roles.mu)
  */
 function bindingRoles({ state }: ControllerReading): SortedMap<NodeId, SortedMap<Instance, RoleRecord>> {
   return state.ringProtocol < rolesProtocol
@@ -4523,7 +4503,7 @@ function bindingRoles({ state }: ControllerReading): SortedMap<NodeId, SortedMap
           )
 }
 
-/** Those of the nodes on which a configured resource may be active. (spec/cluster/controller/roles.mu:119) */
+/** Those of the nodes on which a configured resource may be active. (spec/cluster/controller/roles.mu) */
 function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet<NodeId> {
   const { state } = x
   return meets(keysOf(state.roles), nodes)
@@ -4535,7 +4515,7 @@ function holdersAmong(x: ControllerReading, nodes: SortedSet<NodeId>): SortedSet
     : emptySet<NodeId>()
 }
 
-/** spec/cluster/controller/failed-plans.mu:27 */
+/** spec/cluster/controller/failed-plans.mu */
 function lacksPlan({ state }: ControllerReading): boolean {
   return state.planFailed || size(state.unableToPlan) !== 0
 }
@@ -4543,7 +4523,7 @@ function lacksPlan({ state }: ControllerReading): boolean {
 /**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:74)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -4551,7 +4531,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:77)
+ * (spec/cluster/controller/transition.mu)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -4559,7 +4539,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:110)
+ * (spec/cluster/controller/transition.mu)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -4570,12 +4550,12 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:128 */
+/** spec/cluster/controller/transition.mu */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:161 */
+/** spec/cluster/controller/transition.mu */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
@@ -4589,7 +4569,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * Whether a failure to fence this node is news for `cluster/planner/dead-man`.
- * (spec/cluster/controller/transition.mu:198)
+ * (spec/cluster/controller/transition.mu)
  */
 function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
   return state.ringProtocol >= deadManProtocol &&
@@ -4600,7 +4580,7 @@ function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:205 */
+/** spec/cluster/controller/transition.mu */
 function planInput(x: ControllerReading): PlanInput {
   const { state } = x
   return PlanInput$({
@@ -4624,14 +4604,14 @@ function planInput(x: ControllerReading): PlanInput {
 
 /**
  * A timeout that is not positive counts as that of an operation without one.
- * (spec/cluster/controller/transition.mu:285)
+ * (spec/cluster/controller/transition.mu)
  */
 function fencingTimeout(x: ControllerReading): number {
   const given2 = durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000))
   return given2 > 0 ? given2 : defaultOperationTimeout
 }
 
-/** spec/cluster/controller/transition.mu:290 */
+/** spec/cluster/controller/transition.mu */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
@@ -4652,7 +4632,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:301)
+ * (spec/cluster/controller/transition.mu)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -5260,7 +5240,6 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:78 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -5339,7 +5318,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '16df03a35e72ca6a2c1e165b5a6e09a5744d6e8456667541fafdbe5615b0c1a5',
+  hash: $hashes['cluster/controller.Controller'],
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -65,10 +65,7 @@ const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandt
 const Operation$ = maker<Operation>('name', 'interval', 'role', 'values', 'blocks')
 const Deleted$ = maker<Constraint>('kind', '_1')
 
-/**
- * Fence devices work without being started, so nothing waits for them, and they wait for nothing.
- * (spec/cluster/deletions.mu:20)
- */
+/** Fence devices work without being started, so nothing waits for them, and they wait for nothing. */
 export function servicesIn(cib: Cib): SortedSet<string> {
   return setOf<string>(
     cib.resources.items.filter(r => r.sort === 'Primitive' && r.class !== 'stonith').map(r => r.name),
@@ -77,7 +74,6 @@ export function servicesIn(cib: Cib): SortedSet<string> {
 
 /**
  * The record of a change, unless it deletes nothing or its deletions need none. `changed` lists the resources with new parameters.
- * (spec/cluster/deletions.mu:24)
  */
 export function deletionsBetween(before2: Cib, after: Cib, changed: SortedSet<string>): SortedSet<Deletion> {
   const old = servicesIn(before2)
@@ -114,10 +110,7 @@ export function deletionsBetween(before2: Cib, after: Cib, changed: SortedSet<st
   return hasOptions || relatesResources(deletion) ? setOf<Deletion>([deletion]) : emptySet<Deletion>()
 }
 
-/**
- * An operation with the defaults that applied to it, since the same change may replace those.
- * (spec/cluster/deletions.mu:47)
- */
+/** An operation with the defaults that applied to it, since the same change may replace those. */
 export function effectiveOperation(cib: Cib, entry: ResourceEntry, task: string): Operation {
   const context = alter(contextOf(entry), { operation: task, interval: 0 })
   const own = first(
@@ -148,7 +141,6 @@ export function effectiveOperation(cib: Cib, entry: ResourceEntry, task: string)
   })
 }
 
-/** spec/cluster/deletions.mu:64 */
 export function relatesResources(deletion: Deletion): boolean {
   return size(union(union(deletion.created, deletion.deferred), deletion.tickets)) !== 0 ||
     pairs(deletion.awaits).some(([one, others]) => others.items.some(other => other.name !== one.name))
@@ -156,7 +148,6 @@ export function relatesResources(deletion: Deletion): boolean {
 
 /**
  * An operator may replace a resource whose stop has failed. A replacement with another agent then need not wait for it.
- * (spec/cluster/deletions.mu:69)
  */
 export function successorsAmong(
   created: SortedSet<string>,
@@ -180,7 +171,6 @@ export function successorsAmong(
   )
 }
 
-/** spec/cluster/deletions.mu:75 */
 export function failingToStop(cib: Cib): SortedSet<string> {
   let names: SortedSet<string> = emptySet<string>()
   for (const node of cib.nodes.items) {
@@ -194,7 +184,6 @@ export function failingToStop(cib: Cib): SortedSet<string> {
   return names
 }
 
-/** spec/cluster/deletions.mu:83 */
 export function isFailedStop(entry: Outcome | null): boolean {
   if (entry !== null) {
     if (entry.task === taskStop) {
@@ -206,7 +195,7 @@ export function isFailedStop(entry: Outcome | null): boolean {
   }
 }
 
-/** The orderings that lead to these lowerings or from them. (spec/cluster/deletions.mu:87) */
+/** The orderings that lead to these lowerings or from them. */
 export function partConnectedTo(
   awaits: SortedMap<Lowering, SortedSet<Lowering>>,
   given2: SortedSet<Lowering>,
@@ -219,10 +208,7 @@ export function partConnectedTo(
   return mapValues(keepKeys(awaits, connected), others2 => intersect(others2, connected))
 }
 
-/**
- * The resources that a constraint keeps from starting beside one of these, or before its stop.
- * (spec/cluster/deletions.mu:95)
- */
+/** The resources that a constraint keeps from starting beside one of these, or before its stop. */
 export function excludedBy(cib: Cib, names: SortedSet<string>): SortedSet<string> {
   let excluded: SortedSet<string> = emptySet<string>()
   for (const constraint of cib.constraints.items) {
@@ -235,7 +221,6 @@ export function excludedBy(cib: Cib, names: SortedSet<string>): SortedSet<string
   return excluded
 }
 
-/** spec/cluster/deletions.mu:107 */
 export function exclusionsOf(constraint: Constraint): List<List<number>> {
   if (constraint.kind === 'Together') {
     const { _1: c } = constraint
@@ -257,7 +242,6 @@ export function exclusionsOf(constraint: Constraint): List<List<number>> {
   }
 }
 
-/** spec/cluster/deletions.mu:115 */
 export function primitivesIn(cib: Cib, entry: number): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(e => has(lineage(cib, e), entry)).map(
@@ -266,7 +250,7 @@ export function primitivesIn(cib: Cib, entry: number): SortedSet<string> {
   )
 }
 
-/** The records without the resources that are configured again. (spec/cluster/deletions.mu:119) */
+/** The records without the resources that are configured again. */
 export function stillDeleted(deletions: SortedSet<Deletion>, cib: Cib): SortedSet<Deletion> {
   if (size(deletions) === 0) {
     return emptySet<Deletion>()
@@ -281,7 +265,6 @@ export function stillDeleted(deletions: SortedSet<Deletion>, cib: Cib): SortedSe
 
 /**
  * The records of which a node may still run a resource. `unprobed` lists those that a member's previous daemon may have left active.
- * (spec/cluster/deletions.mu:130)
  */
 export function unfinished(deletions: SortedSet<Deletion>, cib: Cib, unprobed: SortedSet<string>): SortedSet<Deletion> {
   let active: SortedSet<string> = unprobed
@@ -294,7 +277,7 @@ export function unfinished(deletions: SortedSet<Deletion>, cib: Cib, unprobed: S
   return only(deletions, one => meets(keysOf(one.operations), active))
 }
 
-/** The CIB with these records in place of its earlier ones. (spec/cluster/deletions.mu:139) */
+/** The CIB with these records in place of its earlier ones. */
 export function withDeletions(cib: Cib, deletions: SortedSet<Deletion>): Cib {
   const others = size(deletionsIn(cib)) === 0 ? cib.constraints : drop(cib.constraints, 1)
   return alter(cib, {

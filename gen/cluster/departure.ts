@@ -27,7 +27,6 @@ const { $attempt, itemAt } = partialOps(file)
 /**
  * `activeHere`: tickets with resources that may be active on this machine. `activeElsewhere`: tickets with resources that may be active
  * on another node, and that the end of the lease would not stop. `lastNode`: no other node is online.
- * (spec/cluster/departure.mu:15)
  */
 export type Departure = Rec & {
   readonly activeHere: SortedSet<string>
@@ -50,7 +49,6 @@ const Departure$ = maker<Departure>('activeHere', 'activeElsewhere', 'lastNode')
 
 /**
  * `host` is this node in `cib`, which has it as departed. `unprobed` are resources that an earlier daemon may have left active.
- * (spec/cluster/departure.mu:18)
  */
 export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>): Departure {
   const others = new List<NodeEntry>(
@@ -79,7 +77,6 @@ export function departureOf(cib: Cib, host: number, unprobed: SortedSet<string>)
 
 /**
  * Adds the roles that the gate remembers. Another node is not trusted to stop an instance that its history does not show.
- * (spec/cluster/departure.mu:36)
  */
 export function withRememberedRoles(
   departure: Departure,
@@ -111,7 +108,7 @@ export function withRememberedRoles(
   return departure2
 }
 
-/** If the scheduler has failed, no stop is relied on. (spec/cluster/departure.mu:52) */
+/** If the scheduler has failed, no stop is relied on. */
 export function stopsOnLoss(scheduled: Work_ | null, t: Ticket, names: SortedSet<string>): boolean {
   if (scheduled !== null) return t.loss !== 'freeze' &&
     !scheduled.resources.items.some(r => has(names, r.name) && (!r.managed || r.blocked))

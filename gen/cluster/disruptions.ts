@@ -74,6 +74,7 @@ import { withoutFencing } from '../cluster/planner/dead-man.ts'
 import { type PoweredOff, PoweredOffShape } from '../cluster/properties.ts'
 import { runScheduler, stepsIn } from '../cluster/steps.ts'
 import { underDeadman } from '../cluster/ticket-loss.ts'
+import { $hashes } from '../hashes.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome } from '../policy/cib.ts'
 import {
   exitNotRunning,
@@ -113,19 +114,17 @@ import { type Regular, RegularShape } from '../totem/types.ts'
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:32 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:37)
+ * configured parameters in the resource's meta-attribute `definition`.
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:40)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -134,13 +133,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:42) */
+/** A fault may have made these machines unreachable for other nodes. */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:44) */
+/** The faults have ended long enough ago for all nodes to be members again. */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:49) */
+/** An action that interrupts a service on a node. `Stops` includes a move. */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -148,7 +147,6 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:171)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -246,7 +244,6 @@ const History$ = maker<History>(
 )
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 
-/** spec/cluster/disruptions.mu:54 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
   return among<string>(job.task, taskStop, taskMigrateTo)
@@ -254,7 +251,6 @@ export function disruptionBy(node: NodeId, job: Job): Disruption | null {
     : job.task === taskDemote ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:62 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -295,14 +291,13 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:78 */
 export function hasSucceeded(o: Outcome): boolean {
   return o.status === statusDone &&
     (o.code === o.expected ||
       o.task === taskMonitor && o.interval === 0 && among<number>(o.code, exitOk, exitNotRunning, exitPromoted))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:86) */
+/** The role that a history shows, or `None` if it ends with a failure. */
 export function recordedRole(entries: List<Outcome>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
@@ -313,7 +308,7 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
         : o.code === exitPromoted || o.task === taskPromote ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:96) */
+/** The operation that would have led to a role. */
 export function entryFor(role: TrueRole): Outcome {
   return Outcome$({
     task: role === 'Primary' ? taskPromote : role === 'Running' ? taskStart : taskStop,
@@ -330,10 +325,7 @@ export function entryFor(role: TrueRole): Outcome {
   })
 }
 
-/**
- * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:112)
- */
+/** Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB. */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
   const failures = new List<Outcome>(history2.outcomes.items.filter(o => o.latest))
@@ -348,10 +340,7 @@ export function correct(history: History, truth: Condition, configured: string):
   return history2
 }
 
-/**
- * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:121)
- */
+/** The instances with an operation in flight, whose true state the cluster cannot know yet. */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
     nodeHistoryOf(node).histories.items.filter(h => h.outcomes.items.some(o => o.status === statusPending)).map(
@@ -360,7 +349,7 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:129) */
+/** Corrects the histories and fail counts of an online node. */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -422,13 +411,11 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:168)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:173 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -551,7 +538,6 @@ function react(name: string): Reaction<NoNeedlessDisruptionWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:213 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -571,13 +557,11 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:216 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:217 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node: NodeId): void {
   const { state } = x
   const joined = without(members, get(state.peers, node) ?? emptySet<NodeId>())
@@ -599,7 +583,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
   state.reviews = x.wrote(9, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:228) */
+/** The daemon may have been the only one to know of a fencing. */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(10, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -612,7 +596,6 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:238)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -648,14 +631,13 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
   suspect(x, without(valueAt(state.reviews, node, '248:13').rightlyFenced, state.rebooted))
 }
 
-/** Without a schedule, there is nothing to compare the steps with. (spec/cluster/disruptions.mu:251) */
+/** Without a schedule, there is nothing to compare the steps with. */
 function onFallbackBegun(x: NoNeedlessDisruptionWork, { fenced }: FallbackBegun, node: NodeId): void {
   const { state } = x
   state.reviews = x.wrote(15, dropKeys(state.reviews, setOf<NodeId>([node])))
   suspect(x, fenced)
 }
 
-/** spec/cluster/disruptions.mu:255 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(16, disruptionBy(node, job) !== null)) return x.refuse(16) // the action interrupts nothing
@@ -673,7 +655,6 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:268 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -689,19 +670,16 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:272 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(21, emptySet<NodeId>())
   state.rebooted = x.wrote(22, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:276 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** spec/cluster/disruptions.mu:277 */
 function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }: FencingWanted, node: NodeId): void {
   const { state } = x
   state.unfencing = x.wrote(
@@ -712,7 +690,7 @@ function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }:
   )
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:281) */
+/** An attempt begins with this query. */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
   if (!x.asked(24, !has(state.unfencing, target))) return x.refuse(24) // unfencing disturbs nothing
@@ -721,7 +699,6 @@ function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: N
   x.assert(26, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:287 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(27, action === 'reboot')) {
@@ -736,7 +713,6 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:290 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(29, get(state.calls, node) !== null)) return x.refuse(29) // the call was no reboot
@@ -759,7 +735,6 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:264 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -842,12 +817,11 @@ const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:196 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'aa4f30137bc1f1557ac1da7600a7eafce0453e9c8637ff511547e9b2ceff4414',
+  hash: $hashes['cluster/disruptions.NoNeedlessDisruption'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -19,7 +19,7 @@ const { int } = partialOps(file)
  *
  * - `lastShared`, `lastFenced`: the sequence numbers of rings, as in `cluster/attributes`.
  * - `failedAt`: when dlm_controld noticed the loss. `fencedAt`: the end of the last successful fencing, by the fencer's clock.
- * - `busy`: a transition or a fencing of the node is in progress or due. (spec/cluster/dlm-fencing.mu:11)
+ * - `busy`: a transition or a fencing of the node is in progress or due.
  */
 export type DlmLoss = Rec & {
   readonly member: boolean
@@ -31,7 +31,6 @@ export type DlmLoss = Rec & {
   readonly now: number
 }
 
-/** spec/cluster/dlm-fencing.mu:13 */
 export type DlmAnswer = 'ReportFenced' | 'KeepWaiting' | 'RequestFencing'
 
 export const DlmLossShape: RecordShape = {
@@ -64,7 +63,6 @@ export const DlmAnswerShape: EnumShape = {
  */
 export const memberGraceMs: number = 120000
 
-/** spec/cluster/dlm-fencing.mu:18 */
 export function dlmAnswer(loss: DlmLoss): DlmAnswer {
   if (!loss.member && loss.lastFenced !== null && loss.lastFenced === loss.lastShared) {
     return 'ReportFenced'

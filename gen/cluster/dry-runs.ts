@@ -24,6 +24,7 @@ import {
   ContactLostShape,
 } from '../cluster/disruptions.ts'
 import { type Execute, ExecuteShape, type ParametersCompared, ParametersComparedShape } from '../cluster/messages.ts'
+import { $hashes } from '../hashes.ts'
 import { taskDemote, taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop } from '../policy/ocf.ts'
 
 /**
@@ -36,19 +37,16 @@ import { taskDemote, taskMigrateTo, taskPromote, taskReloadAgent, taskStart, tas
 
 const file = 'spec/cluster/dry-runs.mu'
 
-/** An action that changes the role or the parameters of a resource on a node. (spec/cluster/dry-runs.mu:12) */
+/** An action that changes the role or the parameters of a resource on a node. */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
-/** A dry run has predicted these actions, and the change is about to be made. (spec/cluster/dry-runs.mu:17) */
+/** A dry run has predicted these actions, and the change is about to be made. */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
-/**
- * Another event than the change has happened: a fault, another command, or a new promotion score.
- * (spec/cluster/dry-runs.mu:19)
- */
+/** Another event than the change has happened: a fault, another command, or a new promotion score. */
 export type Interfered = Rec & { readonly kind: 'Interfered' }
 
-/** The cluster is idle again after the change. (spec/cluster/dry-runs.mu:21) */
+/** The cluster is idle again after the change. */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const RoleChangeShape: RecordShape = {
@@ -75,7 +73,6 @@ export const ChangeCompletedShape: RecordShape = { kind: 'record', name: 'Change
 
 const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
-/** spec/cluster/dry-runs.mu:13 */
 export function changesRole(task: string): boolean {
   return among<string>(task, taskStart, taskStop, taskPromote, taskDemote, taskMigrateTo, taskReloadAgent)
 }
@@ -125,38 +122,33 @@ function react(name: string): Reaction<DryRunHoldsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/dry-runs.mu:29 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/dry-runs.mu:34) */
+/** A fault ends the comparison. */
 function onContactLost(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:35 */
 function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:36 */
 function onConditionChanged(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(4, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/dry-runs.mu:39 */
 function onParametersCompared(x: DryRunHoldsWork, { change }: ParametersCompared, node: NodeId): void {
   if (x.asked(5, change === 'Same')) {
     forget(x)
   }
 }
 
-/** spec/cluster/dry-runs.mu:42 */
 function onExecute(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, state.predicted !== null)) return x.refuse(6) // no dry run covers the action
@@ -170,14 +162,12 @@ function onExecute(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   } else {}
 }
 
-/** spec/cluster/dry-runs.mu:50 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
   x.assert(10, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:54 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -214,12 +204,11 @@ const rules: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/dry-runs.mu:23 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'fd352bfa1b3c92e963b9b44cce32dedf6faf63426490fed4d37167acc26e9623',
+  hash: $hashes['cluster/dry-runs.DryRunHolds'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -12,7 +12,6 @@ import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 const file = 'spec/cluster/edits.mu'
 const { int } = partialOps(file)
 
-/** spec/cluster/edits.mu:5 */
 export type Content =
   | Rec & { readonly kind: 'Unchanged' }
   | Rec & { readonly kind: 'Rewritten'; readonly source: string }
@@ -20,7 +19,6 @@ export type Content =
 
 /**
  * The description of an edit in the history. `at` is in seconds. `undo` is the delta back to the previous XML, and `bytes` is its size.
- * (spec/cluster/edits.mu:14)
  */
 export type Remark = Rec & {
   readonly at: number
@@ -33,7 +31,7 @@ export type Remark = Rec & {
  * An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
  * the resources whose parameters it changes. `resolves`: the configurations that were kept on disk after losing a conflict are
  * deleted. The XML includes the standby state of every node, so an edit that changes it clears the overrides made by `SetStandby`.
- * `bytes` estimates by how much the edit enlarges the stored state. (spec/cluster/edits.mu:20)
+ * `bytes` estimates by how much the edit enlarges the stored state.
  */
 export type Edit = Rec & {
   readonly token: string
@@ -45,15 +43,14 @@ export type Edit = Rec & {
   readonly bytes: number
 }
 
-/** The record that the edit with this token produced this epoch. (spec/cluster/edits.mu:31) */
+/** The record that the edit with this token produced this epoch. */
 export type Receipt = Rec & { readonly token: string; readonly epoch: number }
 
-/** spec/cluster/edits.mu:32 */
 export type HistoryEntry = Rec & { readonly epoch: number; readonly origin: NodeId; readonly remark: Remark }
 
 /**
  * `receipts` holds each node's last edit, so that a repeated request is not applied twice. The log is replicated as part of the
- * configuration, so the two always agree. `history` lists the newest edit first. (spec/cluster/edits.mu:36)
+ * configuration, so the two always agree. `history` lists the newest edit first.
  */
 export type EditLog = Rec & { readonly receipts: SortedMap<NodeId, Receipt>; readonly history: List<HistoryEntry> }
 
@@ -135,7 +132,6 @@ export const longestHistory: number = 100
 
 export const mostHistoryBytes: number = 1000000
 
-/** spec/cluster/edits.mu:42 */
 export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
   const receipt = get(log.receipts, origin)
   if (receipt !== null) return receipt.token === edit.token
@@ -144,7 +140,6 @@ export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
 
 /**
  * Adds an edit to the log, and trims the history. The newest entry is kept whatever its size, so the last edit can always be undone.
- * (spec/cluster/edits.mu:48)
  */
 export function withEditLogged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
   let history: List<HistoryEntry> = List.of<HistoryEntry>(HistoryEntry$({ epoch, origin, remark: edit.remark }))

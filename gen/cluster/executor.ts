@@ -77,6 +77,7 @@ import {
   sameResource,
 } from '../cluster/outcomes.ts'
 import { type Notice, NoticeShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
+import { $hashes } from '../hashes.ts'
 import { statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } from '../policy/ocf.ts'
 
 /**
@@ -93,19 +94,12 @@ import { statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } 
 const file = 'spec/cluster/executor.mu'
 const { delay, int, valueAt } = partialOps(file)
 
-/**
- * Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
- * (spec/cluster/executor.mu:18)
- */
+/** Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from. */
 export type Noticed = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: Notice }
 
-/**
- * For the same reason, a satellite's parent learns which restarts are promised, and orders the settling stops.
- * (spec/cluster/executor.mu:20)
- */
+/** For the same reason, a satellite's parent learns which restarts are promised, and orders the settling stops. */
 export type PromisesChanged = Rec & { readonly kind: 'PromisesChanged'; readonly stops: SortedSet<Job> }
 
-/** spec/cluster/executor.mu:21 */
 export type SettlingOrdered = Rec & { readonly kind: 'SettlingOrdered'; readonly job: Job; readonly notice: Notice }
 
 export const NoticedShape: RecordShape = {
@@ -138,17 +132,14 @@ const Run$ = maker<Run>('kind', 'job', 'notice')
 const Released$ = maker<Released>('kind')
 const PromisesChanged$ = maker<PromisesChanged>('kind', 'stops')
 
-/** spec/cluster/executor.mu:23 */
 export function instanceOfJob(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/** spec/cluster/executor.mu:27 */
 export function jobsOfInstance(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
   return get(jobs, instanceOfJob(job)) ?? List.of<Job>()
 }
 
-/** spec/cluster/executor.mu:28 */
 export function withJobs(
   jobs: SortedMap<Instance, List<Job>>,
   job: Job,
@@ -159,17 +150,14 @@ export function withJobs(
     : merge(jobs, mapOf<Instance, List<Job>>([[instanceOfJob(job), now]]))
 }
 
-/** spec/cluster/executor.mu:30 */
 export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
   return jobsOfInstance(jobs, job).items.some(j => same(j, job))
 }
 
-/** spec/cluster/executor.mu:31 */
 export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, append(jobsOfInstance(jobs, job), job))
 }
 
-/** spec/cluster/executor.mu:32 */
 export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, new List<Job>(jobsOfInstance(jobs, job).items.filter(j => !same(j, job))))
 }
@@ -244,7 +232,6 @@ function react(name: string): Reaction<ExecutorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/executor.mu:52 */
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
@@ -259,22 +246,18 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   }
 }
 
-/** No stop may announce the restart that an earlier plan had. (spec/cluster/executor.mu:58) */
+/** No stop may announce the restart that an earlier plan had. */
 function onFallbackBegun(x: ExecutorWork): void {
   const { state } = x
   state.notices = x.wrote(16, emptyMap<Job, Notice>())
 }
 
-/** spec/cluster/executor.mu:60 */
 function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
   const { state } = x
   state.notices = x.wrote(17, put(state.notices, job, notice))
 }
 
-/**
- * A comparison of parameters calls no agent, so it does not wait for other operations.
- * (spec/cluster/executor.mu:63)
- */
+/** A comparison of parameters calls no agent, so it does not wait for other operations. */
 function onExecute(x: ExecutorWork, { job }: Execute): void {
   const { state } = x
   if (x.asked(18, job.task === taskCompare)) {
@@ -292,7 +275,6 @@ function onExecute(x: ExecutorWork, { job }: Execute): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:75 */
 function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompared): void {
   x.emit(Finished$({
     kind: 'Finished',
@@ -301,18 +283,15 @@ function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompar
   }))
 }
 
-/** spec/cluster/executor.mu:78 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
   cancelRecurring(x, new List<Job>(jobsOfInstance(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:81 */
 function onAgain(x: ExecutorWork, { job }: Again): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:103 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
   if (!x.asked(22, has_(state.running, job))) return x.refuse(22) // the operation is not running
@@ -335,21 +314,18 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:124 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(26, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:139 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
   if (!x.asked(27, announcesRestart(x, job))) return x.refuse(27) // the stop announced no local restart
   promise(x, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** spec/cluster/executor.mu:147 */
 function onSettlingOrdered(x: ExecutorWork, { job, notice }: SettlingOrdered): void {
   const { state } = x
   // the resource has been started or settled meanwhile
@@ -357,7 +333,7 @@ function onSettlingOrdered(x: ExecutorWork, { job, notice }: SettlingOrdered): v
   settle(x, job, notice)
 }
 
-/** Cancels recurring operations. (spec/cluster/executor.mu:84) */
+/** Cancels recurring operations. */
 function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
   for (const job of jobs.items) {
@@ -367,7 +343,6 @@ function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   }
 }
 
-/** spec/cluster/executor.mu:92 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
   if (x.asked(2, jobsOfInstance(state.running, job).items.some(j => !yieldsTo(j, job)))) {
@@ -378,10 +353,7 @@ function run(x: ExecutorWork, job: Job): void {
   }
 }
 
-/**
- * Passes a result to the controller, and schedules the next run of a recurring operation.
- * (spec/cluster/executor.mu:116)
- */
+/** Passes a result to the controller, and schedules the next run of a recurring operation. */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
   if (!x.asked(5, job.task !== taskSettle)) return // the result of a settling stop is not recorded
@@ -396,7 +368,6 @@ function report(x: ExecutorWork, job: Job, ending: Ending): void {
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:128 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -405,7 +376,6 @@ function release(x: ExecutorWork): void {
   x.emit(Released$({ kind: 'Released' }))
 }
 
-/** spec/cluster/executor.mu:143 */
 function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
   const { state } = x
   if (x.asked(10, !same(stops, state.promised))) {
@@ -416,7 +386,6 @@ function promise(x: ExecutorWork, stops: SortedSet<Job>): void {
 
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:153)
  */
 function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -429,10 +398,7 @@ function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): voi
   state.notices = x.wrote(13, dropKeys(state.notices, setOf<Job>([job])))
 }
 
-/**
- * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:161)
- */
+/** Runs a settling stop, which informs the agent that the announced restart will not happen. */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
   const job = alter(stop, { task: taskSettle })
@@ -443,13 +409,12 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
 
 /**
  * Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
- * (spec/cluster/executor.mu:101)
  */
 function yieldsTo(current: Job, next: Job): boolean {
   return current.interval > 0 && among<string>(next.task, taskStop, taskDemote)
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:137) */
+/** Whether the hint for this stop announces a restart on this node. */
 function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
   return has(keysOf(state.notices), job) && valueAt(state.notices, job, '137:66').planned === 'Local'
 }
@@ -510,7 +475,6 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
   draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
 }
 
-/** spec/cluster/executor.mu:34 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
   hears: Planned
     | FallbackBegun
@@ -528,7 +492,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '9e2685ac3aa422befc60514428639d2d2f0c9cfcb7a66d1a64542c394bf0868f',
+  hash: $hashes['cluster/executor.Executor'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -8,13 +8,11 @@ import type { Failures, History, Outcome } from '../policy/cib.ts'
 
 /** Reads and changes the dates of a node's failures, for `cluster/controller/time`. */
 
-/** spec/cluster/failure-dates.mu:5 */
 export function hasFailureAt(own: Own, date: number): boolean {
   return own.failures.items.some(f => f.last === date) ||
     own.histories.items.some(h => h.outcomes.items.some(o => showsFailure(o) && o.changed === date))
 }
 
-/** spec/cluster/failure-dates.mu:9 */
 export function withFailuresRedated(own: Own, from2: number, date: number): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.map(f => f.last === from2 ? alter(f, { last: date }) : f)),

@@ -25,7 +25,7 @@ const { int, itemAt, round } = partialOps(file)
  * - `plugs`: the values of `plug`, and of the parameter that `pcmk_host_argument` names.
  * - `provides`: the meta-attribute of that name.
  * - `remapped`: the result of `remappedActions`.
- * - `onTimeout`: `pcmk_on_timeout`. (spec/cluster/fence-devices.mu:29)
+ * - `onTimeout`: `pcmk_on_timeout`.
  */
 export type DeviceSettings = Rec & {
   readonly name: string
@@ -37,17 +37,14 @@ export type DeviceSettings = Rec & {
   readonly onTimeout: number | null
 }
 
-/**
- * The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`.
- * (spec/cluster/fence-devices.mu:40)
- */
+/** The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`. */
 export type Abilities = Rec & {
   readonly actions: SortedSet<string>
   readonly automatic: SortedSet<string>
   readonly onTarget: SortedSet<string>
 }
 
-/** The runtime draws the delay from this range. (spec/cluster/fence-devices.mu:81) */
+/** The runtime draws the delay from this range. */
 export type DelayRange = Rec & { readonly least: number; readonly most: number }
 
 export const DeviceSettingsShape: RecordShape = {
@@ -106,10 +103,7 @@ export const defaultAttempts: number = 2
 
 export const retryDelay: number = 1000
 
-/**
- * A device's meta-attribute `provides`, which it may inherit from its group, its clone or rsc_defaults.
- * (spec/cluster/fence-devices.mu:10)
- */
+/** A device's meta-attribute `provides`, which it may inherit from its group, its clone or rsc_defaults. */
 export function providedBy(cib: Cib, device: ResourceEntry): string | null {
   const context = alter(emptyContext, { class: device.class, provider: device.provider, type: device.type })
   let meta: SortedMap<string, Value> = merged(device.meta, context)
@@ -124,17 +118,13 @@ export function providedBy(cib: Cib, device: ResourceEntry): string | null {
   return null
 }
 
-/**
- * The values of `pcmk_ACTION_action` by action, completed from the obsolete parameter `action` as in Pacemaker.
- * (spec/cluster/fence-devices.mu:43)
- */
+/** The values of `pcmk_ACTION_action` by action, completed from the obsolete parameter `action` as in Pacemaker. */
 export function remappedActions(explicit: SortedMap<string, string>, action: string): SortedMap<string, string> {
   return action === '' || action === 'reboot'
     ? explicit
     : merge(mapOf<string, string>([['reboot', action], ['off', action]]), explicit)
 }
 
-/** spec/cluster/fence-devices.mu:46 */
 export function withAbilities(device: Device, abilities: Abilities): Device {
   return alter(device, {
     actions: abilities.actions,
@@ -145,7 +135,6 @@ export function withAbilities(device: Device, abilities: Abilities): Device {
 
 /**
  * Describes a device for one target. `names` are those of all nodes, and `actions` those in the agent's metadata.
- * (spec/cluster/fence-devices.mu:54)
  */
 export function deviceFor(
   settings: DeviceSettings,
@@ -167,30 +156,24 @@ export function deviceFor(
   })
 }
 
-/** Whether an action only asks if the device knows the target. (spec/cluster/fence-devices.mu:70) */
+/** Whether an action only asks if the device knows the target. */
 export function isQuery(action: string): boolean {
   return action === 'list' || action === 'status'
 }
 
-/**
- * The agent's name for an action. Any unknown value of `stonith-action` means a reboot.
- * (spec/cluster/fence-devices.mu:73)
- */
+/** The agent's name for an action. Any unknown value of `stonith-action` means a reboot. */
 export function agentActionOf(action: string): string {
   return among<string>(action, 'off', 'on') || isQuery(action) ? action : action === 'poweroff' ? 'off' : 'reboot'
 }
 
-/**
- * An agent that cannot reboot switches the node off. `canReboot` is `None` if its metadata could not be read.
- * (spec/cluster/fence-devices.mu:77)
- */
+/** An agent that cannot reboot switches the node off. `canReboot` is `None` if its metadata could not be read. */
 export function supportedAction(action: string, canReboot: boolean | null): string {
   return action === 'reboot' && canReboot === false ? 'off' : action
 }
 
 /**
  * The delay before a node is fenced: `pcmk_delay_base`, extended at random up to `pcmk_delay_max`. It keeps two nodes from fencing each
- * other at the same time. (spec/cluster/fence-devices.mu:85)
+ * other at the same time.
  */
 export function delayRange(action: string, base: number | null, maximum: number | null): DelayRange {
   const least2 = base ?? 0
@@ -205,17 +188,13 @@ export function delayRange(action: string, base: number | null, maximum: number 
   return DelayRange$({ least: fixed, most: fixed })
 }
 
-/**
- * Whether an agent's exit code means success. `status` exits with 2 for a plug that is off.
- * (spec/cluster/fence-devices.mu:95)
- */
+/** Whether an agent's exit code means success. `status` exits with 2 for a plug that is off. */
 export function isSuccessfulExit(action: string, code: number): boolean {
   return code === exitOk || action === 'status' && code === exitPoweredOff
 }
 
 /**
  * Whether a failed attempt is repeated: up to `pcmk_ACTION_retries` attempts in all, while over 30 % of the timeout is left.
- * (spec/cluster/fence-devices.mu:105)
  */
 export function mayRetry(attempt: number, attempts: number | null, elapsed: number, timeout: number): boolean {
   return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '106:45') < int(7 * timeout, '106:60')

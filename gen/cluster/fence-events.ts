@@ -7,13 +7,11 @@ import { List, type Rec, type SortedSet } from '../../src/core/value.ts'
 
 /** The entries of the fencing history, and the rule for retaining them. */
 
-/** spec/cluster/fence-events.mu:3 */
 export type Means = 'ByDevice' | 'ByWatchdog' | 'ByOperator'
 
 /**
  * `number` is higher than that of every event known to the `executor`, so a wrong clock cannot reorder the history. `origin` is the
  * node on which an operator requested the fencing, if any. `at` is the executor's time, in milliseconds since 1970.
- * (spec/cluster/fence-events.mu:7)
  */
 export type FenceEvent = Rec & {
   readonly number: number
@@ -48,19 +46,18 @@ export const FenceEventShape: RecordShape = {
   ],
 }
 
-/** Whether the result of `action` answers a request for `requested`. (spec/cluster/fence-events.mu:19) */
+/** Whether the result of `action` answers a request for `requested`. */
 export function alsoAnswers(action: string, requested: string): boolean {
   return action === requested || action === 'off' && requested === 'reboot'
 }
 
-/** spec/cluster/fence-events.mu:21 */
 export function inOrder(events: SortedSet<FenceEvent>): List<FenceEvent> {
   return new List<FenceEvent>(sortBy(events.items, e => [e.number, e.at]))
 }
 
 /**
  * The latest `most` successes and the latest `most` failures. Repeated failures of the same action on the same target take one entry.
- * The result does not depend on the order in which histories are merged. (spec/cluster/fence-events.mu:25)
+ * The result does not depend on the order in which histories are merged.
  */
 export function retained(events: SortedSet<FenceEvent>, most: number): SortedSet<FenceEvent> {
   const latest = reverse(inOrder(events))

@@ -53,6 +53,7 @@ import {
   type Obey,
   ObeyShape,
 } from '../cluster/messages.ts'
+import { $hashes } from '../hashes.ts'
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
 
 /**
@@ -67,24 +68,19 @@ import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../tot
 const file = 'spec/cluster/fence-history.mu'
 const { int, itemAt, max } = partialOps(file)
 
-/** Asks the runtime to set an event's time. `EventDated` is the answer. (spec/cluster/fence-history.mu:15) */
+/** Asks the runtime to set an event's time. `EventDated` is the answer. */
 export type DateEvent = Rec & { readonly kind: 'DateEvent'; readonly event: FenceEvent }
 
-/** spec/cluster/fence-history.mu:16 */
 export type EventDated = Rec & { readonly kind: 'EventDated'; readonly event: FenceEvent }
 
 /**
  * `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
  * ring includes the target before the result is known. The request is not repeated there, because that could fence the target twice.
  * An unfencing is interrupted by any new ring, and by a fencing of its target.
- * (spec/cluster/fence-history.mu:21)
  */
 export type FenceOutcome = 'AsOrdered' | 'Rebooted' | 'AllFailed' | 'Interrupted'
 
-/**
- * To the runtime: the outcome of a request that an operator made on this node.
- * (spec/cluster/fence-history.mu:23)
- */
+/** To the runtime: the outcome of a request that an operator made on this node. */
 export type FenceAnswer = Rec & { readonly kind: 'FenceAnswer'; readonly node: NodeId; readonly outcome: FenceOutcome }
 
 export const DateEventShape: RecordShape = {
@@ -195,7 +191,6 @@ function react(name: string): Reaction<FenceHistoryWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-history.mu:43 */
 function onRegular(x: FenceHistoryWork, { members }: Regular): void {
   const { state } = x
   state.origins = x.wrote(4, dropKeys(state.origins, members))
@@ -207,7 +202,6 @@ function onRegular(x: FenceHistoryWork, { members }: Regular): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:50 */
 function onUnfencingOverruled(x: FenceHistoryWork, { node }: UnfencingOverruled): void {
   const { state } = x
   state.unfencingOrigins = x.wrote(7, dropKeys(state.unfencingOrigins, setOf<NodeId>([node])))
@@ -216,7 +210,6 @@ function onUnfencingOverruled(x: FenceHistoryWork, { node }: UnfencingOverruled)
   }
 }
 
-/** spec/cluster/fence-history.mu:54 */
 function onSyncDone(x: FenceHistoryWork): void {
   const { state } = x
   if (x.asked(9, size(state.events) !== 0)) {
@@ -224,7 +217,6 @@ function onSyncDone(x: FenceHistoryWork): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:58 */
 function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: FencingOrdered): void {
   const { self, state } = x
   if (x.asked(10, request.action === 'on')) {
@@ -237,7 +229,6 @@ function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: Fencin
   }
 }
 
-/** spec/cluster/fence-history.mu:62 */
 function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
   const { state } = x
   state.attempted = x.wrote(
@@ -246,7 +237,6 @@ function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
   )
 }
 
-/** spec/cluster/fence-history.mu:64 */
 function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeeded }: FencingOver): void {
   const { state } = x
   if (!x.asked(16, done2)) return x.refuse(16) // the next member tries
@@ -257,7 +247,6 @@ function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeed
   }
 }
 
-/** spec/cluster/fence-history.mu:72 */
 function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: FencingFailed): void {
   const { self, state } = x
   if (x.asked(18, itemAt(fencers, 0, '73:8') === self)) {
@@ -266,7 +255,6 @@ function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: Fencing
   state.origins = x.wrote(19, dropKeys(state.origins, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fence-history.mu:78 */
 function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
   const { self } = x
   // the request is not a fencing confirmation made on this node
@@ -279,16 +267,12 @@ function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
   } else {}
 }
 
-/**
- * The event is added locally at once, because the multicast may be lost in a membership change.
- * (spec/cluster/fence-history.mu:100)
- */
+/** The event is added locally at once, because the multicast may be lost in a membership change. */
 function onEventDated(x: FenceHistoryWork, { event }: EventDated): void {
   mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
   x.emit(Announce$({ kind: 'Announce', word: FencingEnded$({ kind: 'FencingEnded', event }) }))
 }
 
-/** spec/cluster/fence-history.mu:105 */
 function onAnnounced(x: FenceHistoryWork, { word: msg }: Announced): void {
   const { state } = x
   if (msg.kind === 'KnowsFencings') {
@@ -312,7 +296,6 @@ function onAnnounced(x: FenceHistoryWork, { word: msg }: Announced): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:84 */
 function record(
   x: FenceHistoryWork,
   target: NodeId,
@@ -332,14 +315,13 @@ function record(
   }))
 }
 
-/** spec/cluster/fence-history.mu:126 */
 function mergeOfFenceHistory(x: FenceHistoryWork, more: SortedSet<FenceEvent>): void {
   const { config, state } = x
   if (!x.asked(0, !subset(more, state.events))) return // nothing is new
   state.events = x.wrote(1, retained(union(state.events, more), config.most))
 }
 
-/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:131) */
+/** Answers the local operator, if one is waiting. */
 function conclude(x: FenceHistoryWork, node: NodeId, outcome: FenceOutcome): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.awaited), node))) return // no operator on this node waits for the result
@@ -400,7 +382,6 @@ const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
   draft: (before, write) => produce<FenceHistoryState, Open<FenceHistoryState>>(before, write),
 }
 
-/** spec/cluster/fence-history.mu:25 */
 export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   hears: Regular
     | UnfencingOverruled
@@ -418,7 +399,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '99806d7e1cbab4ad997a32a32a27691764b567c6a6e66929cdf91e78b1412855',
+  hash: $hashes['cluster/fence-history.FenceHistory'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -38,7 +38,7 @@ const { itemAt, sum, valueAt } = partialOps(file)
  * - `automatic`: the metadata marks `on` as `automatic`, as that of a storage switch does.
  * - `onTarget`: the actions that the metadata marks as `on_target`.
  * - `remapped`: the values of `pcmk_ACTION_action`, by action.
- * - `onTimeout`: `pcmk_on_timeout`, in milliseconds. (spec/cluster/fence-levels.mu:17)
+ * - `onTimeout`: `pcmk_on_timeout`, in milliseconds.
  */
 export type Device = Rec & {
   readonly name: string
@@ -53,10 +53,7 @@ export type Device = Rec & {
   readonly onTimeout: number | null
 }
 
-/**
- * A `fencing-level` whose `selector` matches the target. `byName`: it matches by the node's exact name.
- * (spec/cluster/fence-levels.mu:31)
- */
+/** A `fencing-level` whose `selector` matches the target. `byName`: it matches by the node's exact name. */
 export type Level = Rec & {
   readonly index: number
   readonly selector: string
@@ -64,12 +61,11 @@ export type Level = Rec & {
   readonly devices: List<string>
 }
 
-/** spec/cluster/fence-levels.mu:32 */
 export type Topology = Rec & { readonly levels: List<Level>; readonly devices: List<Device> }
 
 /**
  * One call of a fence agent. A level fails as soon as a `required` call fails. `list` and `status` succeed if the device knows the
- * target. (spec/cluster/fence-levels.mu:36)
+ * target.
  */
 export type Call = Rec & { readonly device: string; readonly action: string; readonly required: boolean }
 
@@ -128,7 +124,6 @@ const Call$ = maker<Call>('device', 'action', 'required')
 
 /**
  * The hosts that may use a device. It need not be started, but it must not be disabled, and location constraints must allow the host.
- * (spec/cluster/fence-levels.mu:39)
  */
 export function usersOf(work: Work_, name2: string): SortedSet<number> {
   const r = first(
@@ -154,35 +149,28 @@ export function usersOf(work: Work_, name2: string): SortedSet<number> {
   )
 }
 
-/** The devices that a host may not use. (spec/cluster/fence-levels.mu:56) */
+/** The devices that a host may not use. */
 export function barredOn(work: Work_, host: number): SortedSet<string> {
   return setOf<string>(
     work.cib.resources.items.filter(e => e.class === 'stonith' && !has(usersOf(work, e.name), host)).map(e => e.name),
   )
 }
 
-/**
- * Whether the device only isolates a node, which keeps running. Nothing but unfencing may switch it on again.
- * (spec/cluster/fence-levels.mu:60)
- */
+/** Whether the device only isolates a node, which keeps running. Nothing but unfencing may switch it on again. */
 export function isFabric(device: Device): boolean {
   return device.unfences || device.automatic
 }
 
-/** spec/cluster/fence-levels.mu:62 */
 export function declares(device: Device, action: string): boolean {
   return has(device.actions ?? emptySet<string>(), action)
 }
 
-/** An agent without metadata may have any action. (spec/cluster/fence-levels.mu:64) */
+/** An agent without metadata may have any action. */
 export function maySupport(device: Device, action: string): boolean {
   return size(device.actions ?? emptySet<string>()) === 0 || declares(device, action)
 }
 
-/**
- * Whether only the target itself may make this call. An agent that cannot reboot gets `off` instead.
- * (spec/cluster/fence-levels.mu:67)
- */
+/** Whether only the target itself may make this call. An agent that cannot reboot gets `off` instead. */
 export function needsTarget(device: Device, action: string): boolean {
   const restricted = device.onTarget ?? emptySet<string>()
   const switchesOff = action === 'poweroff' || action === 'reboot' && !maySupport(device, action)
@@ -191,7 +179,6 @@ export function needsTarget(device: Device, action: string): boolean {
 
 /**
  * Whether a reboot through several devices ends with `on` for this one. Without metadata it may be a fabric device, and stays off.
- * (spec/cluster/fence-levels.mu:74)
  */
 export function isRestored(device: Device): boolean {
   const remapped = device.remapped ?? emptyMap<string, string>()
@@ -200,7 +187,6 @@ export function isRestored(device: Device): boolean {
 
 /**
  * The device's `pcmk_host_check`, with Pacemaker's default. An agent without metadata is assumed to support `list`.
- * (spec/cluster/fence-levels.mu:84)
  */
 export function checkOf(device: Device): string {
   const actions = device.actions ?? setOf<string>(['list'])
@@ -210,20 +196,14 @@ export function checkOf(device: Device): string {
   return device.check ?? usual
 }
 
-/**
- * Whether the device may be able to fence the target, as far as is known without calling it.
- * (spec/cluster/fence-levels.mu:95)
- */
+/** Whether the device may be able to fence the target, as far as is known without calling it. */
 export function mayReach(device: Device): boolean {
   return checkOf(device) === 'static-list'
     ? device.listed === true
     : among<string>(checkOf(device), 'dynamic-list', 'status', 'none') && !device.elsewhere
 }
 
-/**
- * The calls that ask the devices of a level whether they can fence the target.
- * (spec/cluster/fence-levels.mu:100)
- */
+/** The calls that ask the devices of a level whether they can fence the target. */
 export function queriesOf(level: List<Device>): List<Call> {
   return new List<Call>(
     level.items.filter(d => among<string>(checkOf(d), 'dynamic-list', 'status')).map(
@@ -232,27 +212,22 @@ export function queriesOf(level: List<Device>): List<Call> {
   )
 }
 
-/**
- * Whether a device that has never answered `list` is asked for the target's `status` instead.
- * (spec/cluster/fence-levels.mu:108)
- */
+/** Whether a device that has never answered `list` is asked for the target's `status` instead. */
 export function fallsBackOnStatus(device: Device): boolean {
   return device.check === null && maySupport(device, 'status')
 }
 
-/** spec/cluster/fence-levels.mu:110 */
 export function ableTo(topology: Topology, action: string): List<Device> {
   return new List<Device>(topology.devices.items.filter(d => mayReach(d) && (action !== 'on' || maySupport(d, 'on'))))
 }
 
-/** The devices that have to unfence the target. (spec/cluster/fence-levels.mu:114) */
+/** The devices that have to unfence the target. */
 export function unfencersOf(topology: Topology): List<Device> {
   return new List<Device>(ableTo(topology, 'on').items.filter(d => isFabric(d)))
 }
 
 /**
  * The usable levels, lowest first. A running node needs no power, so its unfencing uses only the fabric devices, if there are any.
- * (spec/cluster/fence-levels.mu:117)
  */
 export function levelsOf(topology: Topology, action: string): List<List<Device>> {
   return action === 'on' && size(unfencersOf(topology)) !== 0
@@ -262,7 +237,6 @@ export function levelsOf(topology: Topology, action: string): List<List<Device>>
 
 /**
  * The levels for an operator's unfencing, which also restores the power: each is followed by the remaining fabric devices.
- * (spec/cluster/fence-levels.mu:121)
  */
 export function restoringLevelsOf(topology: Topology): List<List<Device>> {
   return new List<List<Device>>(
@@ -272,7 +246,7 @@ export function restoringLevelsOf(topology: Topology): List<List<Device>> {
   )
 }
 
-/** Without a topology, each device is its own level. (spec/cluster/fence-levels.mu:125) */
+/** Without a topology, each device is its own level. */
 export function configuredLevels(topology: Topology, action: string): List<List<Device>> {
   const able = ableTo(topology, action)
   if (size(topology.levels) === 0) {
@@ -288,7 +262,6 @@ export function configuredLevels(topology: Topology, action: string): List<List<
 
 /**
  * Levels with different selectors are not combined. Those that name the node are used, or else those of the first matching selector.
- * (spec/cluster/fence-levels.mu:137)
  */
 export function applicable(levels: List<Level>): List<List<string>> {
   const selector = first(
@@ -305,7 +278,6 @@ export function applicable(levels: List<Level>): List<List<string>> {
 /**
  * The calls of one level. A reboot with several devices becomes off on all, then on, because a node with two power supplies would
  * survive their reboots in turn. The node counts as fenced even if it is not switched on again.
- * (spec/cluster/fence-levels.mu:144)
  */
 export function callsOf(level: List<Device>, action: string): List<Call> {
   if (action !== 'reboot' || size(level) === 1) {

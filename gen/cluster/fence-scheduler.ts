@@ -87,6 +87,7 @@ import {
   ServingShape,
 } from '../cluster/messages.ts'
 import { protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
+import { $hashes } from '../hashes.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
@@ -105,7 +106,6 @@ const { delay, div, int, itemAt, valueAt } = partialOps(file)
 
 /**
  * Every member has tried and failed. `retry` is the pause before the next round, or 0 if only an operator requested the fencing.
- * (spec/cluster/fence-scheduler.mu:18)
  */
 export type FencingFailed = Rec & {
   readonly kind: 'FencingFailed'
@@ -115,27 +115,17 @@ export type FencingFailed = Rec & {
   readonly retry: number
 }
 
-/**
- * An operator's request to unfence the node is dropped, because the node has to be fenced.
- * (spec/cluster/fence-scheduler.mu:21)
- */
+/** An operator's request to unfence the node is dropped, because the node has to be fenced. */
 export type UnfencingOverruled = Rec & { readonly kind: 'UnfencingOverruled'; readonly node: NodeId }
 
-/**
- * To the runtime: the next call of `on` for this node has to start within `consentLasts` from now.
- * (spec/cluster/fence-scheduler.mu:23)
- */
+/** To the runtime: the next call of `on` for this node has to start within `consentLasts` from now. */
 export type ConsentAsked = Rec & { readonly kind: 'ConsentAsked'; readonly node: NodeId }
 
-/**
- * For monitors: this node takes a call from an earlier ring to have ended.
- * (spec/cluster/fence-scheduler.mu:25)
- */
+/** For monitors: this node takes a call from an earlier ring to have ended. */
 export type SwitchOnTimedOut = Rec & { readonly kind: 'SwitchOnTimedOut'; readonly call: SwitchOn }
 
 /**
  * A call of `on` that waits for the consent of the `awaited` members, or for a ring if there are none (see `fencer/consent`).
- * (spec/cluster/fence-scheduler.mu:28)
  */
 export type Proposal = Rec & {
   readonly call: SwitchOn
@@ -146,7 +136,6 @@ export type Proposal = Rec & {
 /**
  * The progress of one fencing. `fencers` lists the members still to try, and the first has its turn. `succeeded` holds the device
  * calls that have succeeded in this round. `failed`: a whole round has failed. `tried`: the members that have passed an unfencing on.
- * (spec/cluster/fence-scheduler.mu:32)
  */
 export type Rotation = Rec & {
   readonly request: Request
@@ -370,7 +359,7 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fencer/consent.mu:43 */
+/** spec/cluster/fencer/consent.mu */
 function onStart(x: FenceSchedulerWork): void {
   const { state } = x
   if (!x.asked(47, size(state.storedCalls) !== 0)) return x.refuse(47) // no call was in flight
@@ -378,7 +367,7 @@ function onStart(x: FenceSchedulerWork): void {
   publishCalls(x)
 }
 
-/** spec/cluster/fencer/consent.mu:65 */
+/** spec/cluster/fencer/consent.mu */
 function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
   const { state } = x
   state.inheritedCalls = x.wrote(48, without(state.inheritedCalls, setOf<SwitchOn>([call])))
@@ -391,7 +380,7 @@ function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
 
 /**
  * This precedes the node's status report, and thus any fencing on the new ring.
- * (spec/cluster/fencer/consent.mu:79)
+ * (spec/cluster/fencer/consent.mu)
  */
 function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
@@ -408,7 +397,7 @@ function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): 
   } else {}
 }
 
-/** spec/cluster/fencer/consent.mu:84 */
+/** spec/cluster/fencer/consent.mu */
 function onServing(x: FenceSchedulerWork, { quorate }: Serving): void {
   const { state } = x
   state.ringQuorate = x.wrote(54, quorate)
@@ -420,7 +409,7 @@ function onServing(x: FenceSchedulerWork, { quorate }: Serving): void {
   }
 }
 
-/** spec/cluster/fencer/consent.mu:92 */
+/** spec/cluster/fencer/consent.mu */
 function onSwitchOnWanted(x: FenceSchedulerWork, { proposal, deserted }: SwitchOnWanted): void {
   const { state } = x
   const key = proposal.node
@@ -431,7 +420,7 @@ function onSwitchOnWanted(x: FenceSchedulerWork, { proposal, deserted }: SwitchO
   propose(x, proposal.node)
 }
 
-/** spec/cluster/fencer/consent.mu:115 */
+/** spec/cluster/fencer/consent.mu */
 function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff): void {
   const { state } = x
   const ring = state.formed
@@ -440,7 +429,7 @@ function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff)
   } else {}
 }
 
-/** spec/cluster/fencer/consent.mu:118 */
+/** spec/cluster/fencer/consent.mu */
 function onSwitchOnFinished(x: FenceSchedulerWork, { node }: SwitchOnFinished): void {
   const { state } = x
   if (!x.asked(58, has(state.proposed, node))) return x.refuse(58) // no member knows of a call
@@ -448,7 +437,6 @@ function onSwitchOnFinished(x: FenceSchedulerWork, { node }: SwitchOnFinished): 
   reportEnd(x, node)
 }
 
-/** spec/cluster/fence-scheduler.mu:67 */
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
   suspendConsent(x, members)
@@ -464,14 +452,13 @@ function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   state.joined = x.wrote(66, members)
 }
 
-/** spec/cluster/fence-scheduler.mu:85 */
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
   state.needed = x.wrote(67, requests)
   reconcile(x)
 }
 
-/** A request joins an open one whose result also answers it. (spec/cluster/fence-scheduler.mu:90) */
+/** A request joins an open one whose result also answers it. */
 function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrdered): void {
   const { state } = x
   const open = get(state.ordered, node)
@@ -496,7 +483,7 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
 
 /**
  * A satellite's return ends an operator's request, as a new ring does for a member. Otherwise a satellite that boots faster than its
- * device answers would be rebooted for ever. (spec/cluster/fence-scheduler.mu:100)
+ * device answers would be rebooted for ever.
  */
 function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   const { state } = x
@@ -505,12 +492,10 @@ function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:156 */
 function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
   takeTurn(x, node, 0)
 }
 
-/** spec/cluster/fence-scheduler.mu:158 */
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
   const { self, state } = x
   if (x.asked(73, done2 && action !== 'on')) {
@@ -541,7 +526,6 @@ function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succe
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:173 */
 function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -648,7 +632,7 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   }
 }
 
-/** spec/cluster/fencer/consent.mu:49 */
+/** spec/cluster/fencer/consent.mu */
 function suspendConsent(x: FenceSchedulerWork, members: SortedSet<NodeId>): void {
   const { state } = x
   state.ringQuorate = x.wrote(0, null)
@@ -679,7 +663,7 @@ function suspendConsent(x: FenceSchedulerWork, members: SortedSet<NodeId>): void
   }
 }
 
-/** The margin allows for the drift of the clocks. (spec/cluster/fencer/consent.mu:60) */
+/** The margin allows for the drift of the clocks. (spec/cluster/fencer/consent.mu) */
 function inherit(x: FenceSchedulerWork, calls: SortedSet<SwitchOn>): void {
   const { self, state } = x
   state.inheritedCalls = x.wrote(7, union(state.inheritedCalls, calls))
@@ -709,7 +693,7 @@ function inherit(x: FenceSchedulerWork, calls: SortedSet<SwitchOn>): void {
   }
 }
 
-/** spec/cluster/fencer/consent.mu:73 */
+/** spec/cluster/fencer/consent.mu */
 function publishCalls(x: FenceSchedulerWork): void {
   const { state } = x
   state.storedCalls = x.wrote(9, union(state.currentCalls, state.inheritedCalls))
@@ -718,7 +702,7 @@ function publishCalls(x: FenceSchedulerWork): void {
 
 /**
  * A minority cannot speak for the nodes that may fence. It is enough, though, that only the target has left: its reboot may have cost
- * the quorum. (spec/cluster/fencer/consent.mu:98)
+ * the quorum. (spec/cluster/fencer/consent.mu)
  */
 function propose(x: FenceSchedulerWork, node: NodeId): void {
   const { config, state } = x
@@ -771,7 +755,7 @@ function propose(x: FenceSchedulerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/fencer/consent.mu:111 */
+/** spec/cluster/fencer/consent.mu */
 function decide(x: FenceSchedulerWork, node: NodeId, allowed: boolean): void {
   const { state } = x
   state.proposals = x.wrote(16, dropKeys(state.proposals, setOf<NodeId>([node])))
@@ -780,7 +764,7 @@ function decide(x: FenceSchedulerWork, node: NodeId, allowed: boolean): void {
 
 /**
  * The report covers all calls of this node for the target, including those of its earlier daemons.
- * (spec/cluster/fencer/consent.mu:124)
+ * (spec/cluster/fencer/consent.mu)
  */
 function reportEnd(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
@@ -791,7 +775,7 @@ function reportEnd(x: FenceSchedulerWork, node: NodeId): void {
   x.emit(Announce$({ kind: 'Announce', word: SwitchOnEnded$({ kind: 'SwitchOnEnded', node }) }))
 }
 
-/** spec/cluster/fencer/consent.mu:130 */
+/** spec/cluster/fencer/consent.mu */
 function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): void {
   const { self, state } = x
   matched: {
@@ -857,7 +841,7 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
   }
 }
 
-/** spec/cluster/fencer/consent.mu:159 */
+/** spec/cluster/fencer/consent.mu */
 function count(x: FenceSchedulerWork, node: NodeId, from2: NodeId): void {
   const { config, state } = x
   state.proposals = x.wrote(
@@ -882,14 +866,13 @@ function count(x: FenceSchedulerWork, node: NodeId, from2: NodeId): void {
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:103 */
 function endOrder(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
   state.ordered = x.wrote(31, dropKeys(state.ordered, setOf<NodeId>([node])))
   reconcile(x)
 }
 
-/** Starts and withdraws rotations so that they match the requests. (spec/cluster/fence-scheduler.mu:109) */
+/** Starts and withdraws rotations so that they match the requests. */
 function reconcile(x: FenceSchedulerWork): void {
   const { state } = x
   for (const [node, request] of pairs(keepKeys(state.ordered, keysOf(state.needed)))) {
@@ -938,7 +921,6 @@ function reconcile(x: FenceSchedulerWork): void {
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:139 */
 function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   const { self, state } = x
   const rotation = valueAt(state.rotations, node, '140:20')
@@ -955,7 +937,7 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   }))
 }
 
-/** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:213) */
+/** Gives the turn to the next member after a failure, or ends the round. */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
   // the request was withdrawn
@@ -995,7 +977,7 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 
 /**
  * Whether a call of `on` may undo the calls with which members have begun to fence the node.
- * (spec/cluster/fencer/consent.mu:171)
+ * (spec/cluster/fencer/consent.mu)
  */
 function isUndone({ state }: FenceSchedulerReading, node: NodeId): boolean {
   return has(state.rotations, node) &&
@@ -1003,7 +985,6 @@ function isUndone({ state }: FenceSchedulerReading, node: NodeId): boolean {
     state.currentCalls.items.some(c => c.node === node)
 }
 
-/** spec/cluster/fence-scheduler.mu:65 */
 function coordinates({ state }: FenceSchedulerReading): boolean {
   return state.fencingProtocol >= unfencingProtocol
 }
@@ -1011,7 +992,6 @@ function coordinates({ state }: FenceSchedulerReading): boolean {
 /**
  * The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
  * member is the first to try its own unfencing. A member that is already rebooting the target comes first.
- * (spec/cluster/fence-scheduler.mu:81)
  */
 function fencersOf(x: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
   const { state } = x
@@ -1023,7 +1003,6 @@ function fencersOf(x: FenceSchedulerReading, node: NodeId, action: string): List
     : new List<NodeId>(sortBy(state.joined.items, n2 => [n2 === node, get(state.rebooters, node) !== n2, n2]))
 }
 
-/** spec/cluster/fence-scheduler.mu:204 */
 function isUnfencing(x: FenceSchedulerReading, node: NodeId): boolean {
   const { state } = x
   return coordinates(x) &&
@@ -1033,7 +1012,7 @@ function isUnfencing(x: FenceSchedulerReading, node: NodeId): boolean {
 
 /**
  * The members still to try after a failure. If that attempt got further in a level, members that failed at an earlier device of it may
- * now be able to complete it. (spec/cluster/fence-scheduler.mu:208)
+ * now be able to complete it.
  */
 function remaining(x: FenceSchedulerReading, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): List<NodeId> {
   const { state } = x
@@ -1176,7 +1155,6 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
   draft: (before, write) => produce<FenceSchedulerState, Open<FenceSchedulerState>>(before, write),
 }
 
-/** spec/cluster/fence-scheduler.mu:34 */
 export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, {
   hears: ProtocolAgreed
     | Serving
@@ -1206,7 +1184,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: '42d98ea813d0ffed51e2a0976eef1508b0d9f43c4de8409de742b28e9c8fa56d',
+  hash: $hashes['cluster/fence-scheduler.FenceScheduler'],
   config: settings.fields,
   phases: [],
   state: rules.state,

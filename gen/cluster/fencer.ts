@@ -57,6 +57,7 @@ import {
   restoringLevelsOf,
   unfencersOf,
 } from '../cluster/fence-levels.ts'
+import { $hashes } from '../hashes.ts'
 import { type Regular, RegularShape } from '../totem/types.ts'
 
 /**
@@ -84,7 +85,7 @@ const { delay, int, itemAt, unmatched, valueAt } = partialOps(file)
  * - `undelayed`: the delays of the devices do not apply.
  * - `restoring`: an operator has requested this unfencing.
  * - `othersTried`: for an unfencing, whether all other members have had their turn; `None` if they get none.
- * - `needsConsent`: each call of `on` waits for `SwitchOnDecided`. (spec/cluster/fencer.mu:25)
+ * - `needsConsent`: each call of `on` waits for `SwitchOnDecided`.
  */
 export type Request = Rec & {
   readonly name: string
@@ -101,14 +102,12 @@ export type Request = Rec & {
 
 /**
  * From the fence scheduler: it is this node's turn. The request stands until it is answered or withdrawn, or a new ring is installed.
- * (spec/cluster/fencer.mu:39)
  */
 export type FencingWanted = Rec & { readonly kind: 'FencingWanted'; readonly node: NodeId; readonly request: Request }
 
-/** spec/cluster/fencer.mu:40 */
 export type FencingWithdrawn = Rec & { readonly kind: 'FencingWithdrawn'; readonly node: NodeId }
 
-/** The result of this node's attempt. (spec/cluster/fencer.mu:42) */
+/** The result of this node's attempt. */
 export type FencingOver = Rec & {
   readonly kind: 'FencingOver'
   readonly node: NodeId
@@ -117,40 +116,29 @@ export type FencingOver = Rec & {
   readonly succeeded: SortedSet<Call>
 }
 
-/**
- * A node has reported on a new ring. `restarted`: its daemon is a different incarnation from the one last seen.
- * (spec/cluster/fencer.mu:44)
- */
+/** A node has reported on a new ring. `restarted`: its daemon is a different incarnation from the one last seen. */
 export type Rejoined = Rec & { readonly kind: 'Rejoined'; readonly node: NodeId; readonly restarted: boolean }
 
-/** A satellite has reported its state, and may soon run resources. (spec/cluster/fencer.mu:46) */
+/** A satellite has reported its state, and may soon run resources. */
 export type Reappeared = Rec & { readonly kind: 'Reappeared'; readonly node: NodeId }
 
 /**
  * The devices have switched off a node that had returned during the attempt. That is no proof of fencing, but the node is probably
- * down. (spec/cluster/fencer.mu:49)
+ * down.
  */
 export type SwitchedOffLate = Rec & { readonly kind: 'SwitchedOffLate'; readonly node: NodeId }
 
 /**
  * A device has been called to reboot the node. Until `RebootSettled`, the controller starts nothing on a new incarnation of that node.
- * (spec/cluster/fencer.mu:51)
  */
 export type RebootBegan = Rec & { readonly kind: 'RebootBegan'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:52 */
 export type RebootSettled = Rec & { readonly kind: 'RebootSettled'; readonly node: NodeId }
 
-/**
- * From the controller: the node has answered since the device reported its reboot.
- * (spec/cluster/fencer.mu:54)
- */
+/** From the controller: the node has answered since the device reported its reboot. */
 export type TargetRuns = Rec & { readonly kind: 'TargetRuns'; readonly node: NodeId }
 
-/**
- * An attempt was abandoned after these devices had switched off their power supplies of the node.
- * (spec/cluster/fencer.mu:56)
- */
+/** An attempt was abandoned after these devices had switched off their power supplies of the node. */
 export type LeftSwitchedOff = Rec & {
   readonly kind: 'LeftSwitchedOff'
   readonly node: NodeId
@@ -159,14 +147,12 @@ export type LeftSwitchedOff = Rec & {
 
 /**
  * Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `TopologyResult` is the answer.
- * (spec/cluster/fencer.mu:58)
  */
 export type Survey = Rec & { readonly kind: 'Survey'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:59 */
 export type Surveyed = Rec & { readonly kind: 'Surveyed'; readonly node: NodeId; readonly topology: Topology }
 
-/** Asks the runtime to call a fence agent. `FenceAgentResult` is the result. (spec/cluster/fencer.mu:61) */
+/** Asks the runtime to call a fence agent. `FenceAgentResult` is the result. */
 export type Shoot = Rec & {
   readonly kind: 'Shoot'
   readonly device: string
@@ -179,7 +165,6 @@ export type Shoot = Rec & {
 
 /**
  * `inconclusive`: `list` has failed and there is no earlier list, or `on` was not started because the consent to it had lapsed.
- * (spec/cluster/fencer.mu:70)
  */
 export type Shot = Rec & {
   readonly kind: 'Shot'
@@ -191,28 +176,19 @@ export type Shot = Rec & {
 
 /**
  * To the runtime: the target has returned. A call that is waiting for its device's delay, or for its next try, fails instead.
- * (spec/cluster/fencer.mu:72)
  */
 export type CallRevoked = Rec & { readonly kind: 'CallRevoked'; readonly node: NodeId }
 
-/**
- * From `cluster/watchdog`: the nodes for which watchdog fencing is available as the last level.
- * (spec/cluster/fencer.mu:74)
- */
+/** From `cluster/watchdog`: the nodes for which watchdog fencing is available as the last level. */
 export type SelfFencing = Rec & { readonly kind: 'SelfFencing'; readonly nodes: SortedSet<NodeId> }
 
-/**
- * To `cluster/watchdog`: wait, on this ring, until the node's watchdog has reset it. `ResetOver` is the result.
- * (spec/cluster/fencer.mu:76)
- */
+/** To `cluster/watchdog`: wait, on this ring, until the node's watchdog has reset it. `ResetOver` is the result. */
 export type AwaitReset = Rec & { readonly kind: 'AwaitReset'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:77 */
 export type ResetOver = Rec & { readonly kind: 'ResetOver'; readonly node: NodeId; readonly done: boolean }
 
 /**
  * A call of `on` for `node`, which takes at most `timeout` milliseconds. If it is not `unfencing`, it completes a reboot.
- * (spec/cluster/fencer.mu:80)
  */
 export type SwitchOn = Rec & {
   readonly fencer: NodeId
@@ -221,27 +197,26 @@ export type SwitchOn = Rec & {
   readonly unfencing: boolean
 }
 
-/** To `fencer/consent`: the next call is `on`. `SwitchOnDecided` is the answer. (spec/cluster/fencer.mu:82) */
+/** To `fencer/consent`: the next call is `on`. `SwitchOnDecided` is the answer. */
 export type SwitchOnWanted = Rec & {
   readonly kind: 'SwitchOnWanted'
   readonly proposal: SwitchOn
   readonly deserted: boolean
 }
 
-/** spec/cluster/fencer.mu:83 */
 export type SwitchOnDecided = Rec & {
   readonly kind: 'SwitchOnDecided'
   readonly node: NodeId
   readonly allowed: boolean
 }
 
-/** To `fencer/consent`: an attempt that has asked to call `on` has ended. (spec/cluster/fencer.mu:85) */
+/** To `fencer/consent`: an attempt that has asked to call `on` has ended. */
 export type SwitchOnFinished = Rec & { readonly kind: 'SwitchOnFinished'; readonly node: NodeId }
 
-/** From `fencer/consent`: the targets for which a call of `on` may be in flight. (spec/cluster/fencer.mu:87) */
+/** From `fencer/consent`: the targets for which a call of `on` may be in flight. */
 export type SwitchingOn = Rec & { readonly kind: 'SwitchingOn'; readonly nodes: SortedSet<NodeId> }
 
-/** From the fence scheduler: a member has fenced the node with these calls. (spec/cluster/fencer.mu:89) */
+/** From the fence scheduler: a member has fenced the node with these calls. */
 export type FencedBy = Rec & {
   readonly kind: 'FencedBy'
   readonly fencer: NodeId
@@ -249,16 +224,14 @@ export type FencedBy = Rec & {
   readonly succeeded: SortedSet<Call>
 }
 
-/** The fencing of the node waits for such a call. (spec/cluster/fencer.mu:91) */
+/** The fencing of the node waits for such a call. */
 export type FencingPostponed = Rec & { readonly kind: 'FencingPostponed'; readonly node: NodeId }
 
 /**
  * From `fencer/consent`: `NotSwitchingOff` is due as soon as no attempt of this node has yet to switch the target off.
- * (spec/cluster/fencer.mu:93)
  */
 export type QuerySwitchingOff = Rec & { readonly kind: 'QuerySwitchingOff'; readonly proposal: SwitchOn }
 
-/** spec/cluster/fencer.mu:94 */
 export type NotSwitchingOff = Rec & { readonly kind: 'NotSwitchingOff'; readonly proposal: SwitchOn }
 
 /**
@@ -273,7 +246,6 @@ export type NotSwitchingOff = Rec & { readonly kind: 'NotSwitchingOff'; readonly
  * - `topology`: the target's levels and devices.
  * - `surveying`: the calls only ask which fabric devices know the target.
  * - `deserted`: the attempt may call `on`, and a member other than the target has left since it began.
- * (spec/cluster/fencer.mu:110)
  */
 export type Attempt = Rec & {
   readonly request: Request
@@ -668,7 +640,7 @@ function react(name: string): Reaction<FencerWork> {
 
 /**
  * An unfencing ends with its request, because the target may have been fenced since.
- * (spec/cluster/fencer/switching-on.mu:38)
+ * (spec/cluster/fencer/switching-on.mu)
  */
 function onSwitchOnDecided(x: FencerWork, { node, allowed }: SwitchOnDecided): void {
   const { state } = x
@@ -688,14 +660,14 @@ function onSwitchOnDecided(x: FencerWork, { node, allowed }: SwitchOnDecided): v
   }
 }
 
-/** spec/cluster/fencer/switching-on.mu:51 */
+/** spec/cluster/fencer/switching-on.mu */
 function onQuerySwitchingOff(x: FencerWork, { proposal }: QuerySwitchingOff): void {
   const { state } = x
   state.queried = x.wrote(48, union(state.queried, setOf<SwitchOn>([proposal])))
   answerQuery(x, proposal.node)
 }
 
-/** spec/cluster/fencer/switching-on.mu:73 */
+/** spec/cluster/fencer/switching-on.mu */
 function onSwitchingOn(x: FencerWork, { nodes }: SwitchingOn): void {
   const { state } = x
   state.switchingOn = x.wrote(49, nodes)
@@ -721,7 +693,7 @@ function onSwitchingOn(x: FencerWork, { nodes }: SwitchingOn): void {
   state.postponed = x.wrote(53, intersect(state.postponed, nodes))
 }
 
-/** spec/cluster/fencer/split-levels.mu:37 */
+/** spec/cluster/fencer/split-levels.mu */
 function onFencedBy(x: FencerWork, { fencer, node, succeeded }: FencedBy): void {
   const { self, state } = x
   if (!x.asked(54, get(state.undoing, node) !== null)) return x.refuse(54) // this node has switched off no supply
@@ -736,7 +708,6 @@ function onFencedBy(x: FencerWork, { fencer, node, succeeded }: FencedBy): void 
   } else {}
 }
 
-/** spec/cluster/fencer.mu:142 */
 function onRegular(x: FencerWork, { members }: Regular): void {
   const { state } = x
   for (const node of keysOf(state.wanted).items) {
@@ -781,7 +752,6 @@ function onRegular(x: FencerWork, { members }: Regular): void {
   state.heard = x.wrote(71, members)
 }
 
-/** spec/cluster/fencer.mu:181 */
 function onTargetRuns(x: FencerWork, { node }: TargetRuns): void {
   const { state } = x
   if (!x.asked(72, has(state.rebooted, node))) return x.refuse(72) // no reboot awaits confirmation
@@ -791,7 +761,7 @@ function onTargetRuns(x: FencerWork, { node }: TargetRuns): void {
 
 /**
  * If the same daemon is still running, the reboot in progress has not happened yet. Its success will then come after everything that
- * this daemon has done, so the attempt is valid again. (spec/cluster/fencer.mu:189)
+ * this daemon has done, so the attempt is valid again.
  */
 function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
   const { state } = x
@@ -818,7 +788,6 @@ function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
   }
 }
 
-/** spec/cluster/fencer.mu:197 */
 function onReappeared(x: FencerWork, { node }: Reappeared): void {
   const { state } = x
   if (!x.asked(78, has(keysOf(state.attempts), node))) return x.refuse(78) // this node is not fencing the target
@@ -827,26 +796,22 @@ function onReappeared(x: FencerWork, { node }: Reappeared): void {
   revoke(x, node)
 }
 
-/** spec/cluster/fencer.mu:204 */
 function onFencingWanted(x: FencerWork, { node, request }: FencingWanted): void {
   const { state } = x
   state.wanted = x.wrote(80, put(state.wanted, node, request))
   begin(x, node)
 }
 
-/** spec/cluster/fencer.mu:208 */
 function onFencingWithdrawn(x: FencerWork, { node }: FencingWithdrawn): void {
   const { state } = x
   x.cancel(delayTimer(node))
   state.wanted = x.wrote(81, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:222 */
 function onDelay(x: FencerWork, { node }: Delay): void {
   x.emit(Survey$({ kind: 'Survey', node }))
 }
 
-/** spec/cluster/fencer.mu:224 */
 function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   const { state } = x
   // a new ring was installed meanwhile
@@ -886,13 +851,11 @@ function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   }
 }
 
-/** spec/cluster/fencer.mu:277 */
 function onSelfFencing(x: FencerWork, { nodes }: SelfFencing): void {
   const { state } = x
   state.selfFencing = x.wrote(89, nodes)
 }
 
-/** spec/cluster/fencer.mu:278 */
 function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
   const { state } = x
   // the request was withdrawn
@@ -910,7 +873,6 @@ function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
   state.wanted = x.wrote(91, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:310 */
 function onShot(x: FencerWork, { device, node, done: done2, inconclusive }: Shot): void {
   const { state } = x
   // no call of this device is in progress
@@ -951,7 +913,7 @@ function onShot(x: FencerWork, { device, node, done: done2, inconclusive }: Shot
   }
 }
 
-/** spec/cluster/fencer/unfencing.mu:14 */
+/** spec/cluster/fencer/unfencing.mu */
 function survey(x: FencerWork, node: NodeId): void {
   const { state } = x
   const known = valueAt(state.attempts, node, 'spec/cluster/fencer/unfencing.mu:15:17').request.succeeded
@@ -979,7 +941,7 @@ function survey(x: FencerWork, node: NodeId): void {
   askDevices(x, node, has(known, surveyed()) ? List.of<Call>() : queriesOf(open))
 }
 
-/** spec/cluster/fencer/unfencing.mu:24 */
+/** spec/cluster/fencer/unfencing.mu */
 function continueSurvey(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
   const calls = valueAt(state.attempts, node, 'spec/cluster/fencer/unfencing.mu:25:17').calls
@@ -1003,7 +965,7 @@ function continueSurvey(x: FencerWork, node: NodeId, done2: boolean): void {
   askDevices(x, node, drop(calls, 1))
 }
 
-/** spec/cluster/fencer/unfencing.mu:31 */
+/** spec/cluster/fencer/unfencing.mu */
 function askDevices(x: FencerWork, node: NodeId, queries: List<Call>): void {
   const { state } = x
   state.attempts = x.wrote(
@@ -1021,7 +983,7 @@ function askDevices(x: FencerWork, node: NodeId, queries: List<Call>): void {
   }
 }
 
-/** spec/cluster/fencer/unfencing.mu:36 */
+/** spec/cluster/fencer/unfencing.mu */
 function unfence(x: FencerWork, node: NodeId): void {
   const { state } = x
   const request = valueAt(state.attempts, node, 'spec/cluster/fencer/unfencing.mu:37:19').request
@@ -1065,7 +1027,7 @@ function unfence(x: FencerWork, node: NodeId): void {
   nextLevel(x, node)
 }
 
-/** spec/cluster/fencer/switching-on.mu:30 */
+/** spec/cluster/fencer/switching-on.mu */
 function askConsent(x: FencerWork, node: NodeId): void {
   const { self, state } = x
   const attempt = valueAt(state.attempts, node, 'spec/cluster/fencer/switching-on.mu:31:19')
@@ -1080,7 +1042,7 @@ function askConsent(x: FencerWork, node: NodeId): void {
   x.emit(SwitchOnWanted$({ kind: 'SwitchOnWanted', proposal, deserted: attempt.deserted }))
 }
 
-/** spec/cluster/fencer/switching-on.mu:55 */
+/** spec/cluster/fencer/switching-on.mu */
 function answerQuery(x: FencerWork, node: NodeId): void {
   const { state } = x
   for (const proposal of only(state.queried, p => p.node === node && !isSwitchingOff(x, node, p.unfencing)).items) {
@@ -1089,7 +1051,7 @@ function answerQuery(x: FencerWork, node: NodeId): void {
   }
 }
 
-/** Called with the result of the current call. (spec/cluster/fencer/split-levels.mu:19) */
+/** Called with the result of the current call. (spec/cluster/fencer/split-levels.mu) */
 function noteSupply(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
   const attempt = valueAt(state.attempts, node, 'spec/cluster/fencer/split-levels.mu:20:19')
@@ -1142,7 +1104,6 @@ function noteSupply(x: FencerWork, node: NodeId, done2: boolean): void {
 
 /**
  * Spares a target that has returned, unless it has lost a power supply already. `FencerDelayed` (cluster/models/fencer) checks that.
- * (spec/cluster/fencer.mu:171)
  */
 function revoke(x: FencerWork, node: NodeId): void {
   const { state } = x
@@ -1152,7 +1113,6 @@ function revoke(x: FencerWork, node: NodeId): void {
   x.emit(CallRevoked$({ kind: 'CallRevoked', node }))
 }
 
-/** spec/cluster/fencer.mu:177 */
 function release(x: FencerWork, node: NodeId): void {
   const { state } = x
   if (x.asked(17, valueAt(state.attempts, node, '178:8').held)) {
@@ -1164,7 +1124,6 @@ function release(x: FencerWork, node: NodeId): void {
   )
 }
 
-/** spec/cluster/fencer.mu:213 */
 function begin(x: FencerWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(19, has(keysOf(state.wanted), node))) return // the request is no longer open
@@ -1176,10 +1135,7 @@ function begin(x: FencerWork, node: NodeId): void {
   }
 }
 
-/**
- * Starts the next level, falls back on the watchdog after the last, or fails the attempt.
- * (spec/cluster/fencer.mu:257)
- */
+/** Starts the next level, falls back on the watchdog after the last, or fails the attempt. */
 function nextLevel(x: FencerWork, node: NodeId): void {
   const { state } = x
   const attempt = valueAt(state.attempts, node, '258:19')
@@ -1217,10 +1173,7 @@ function nextLevel(x: FencerWork, node: NodeId): void {
   }
 }
 
-/**
- * Makes the next call of a level, or succeeds if none is left. A call of a barred device fails at once.
- * (spec/cluster/fencer.mu:285)
- */
+/** Makes the next call of a level, or succeeds if none is left. A call of a barred device fails at once. */
 function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
   const { state } = x
   state.attempts = x.wrote(26, put(state.attempts, node, alter(valueAt(state.attempts, node, '286:5'), { calls })))
@@ -1251,7 +1204,6 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
   answerQuery(x, node)
 }
 
-/** spec/cluster/fencer.mu:295 */
 function callAgent(x: FencerWork, node: NodeId): void {
   const { state } = x
   const request = valueAt(state.attempts, node, '296:19').request
@@ -1282,7 +1234,6 @@ function callAgent(x: FencerWork, node: NodeId): void {
   }))
 }
 
-/** spec/cluster/fencer.mu:325 */
 function continueLevel(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
   noteSupply(x, node, done2)
@@ -1307,7 +1258,6 @@ function continueLevel(x: FencerWork, node: NodeId, done2: boolean): void {
 /**
  * After the result of a call. The reboot of a held target counts as its fencing, at once if the target has left again. A target that
  * is still a member stays held, because it may have been rebooted before or after it rejoined.
- * (spec/cluster/fencer.mu:343)
  */
 function settleReboot(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
@@ -1330,7 +1280,6 @@ function settleReboot(x: FencerWork, node: NodeId, done2: boolean): void {
 /**
  * Ends a void attempt in the middle of a level. Power supplies that it has switched off stay off, as after a failed level: another
  * node may be fencing the same target, and an `on` between its `off` calls would keep the target running.
- * (spec/cluster/fencer.mu:356)
  */
 function abandon(x: FencerWork, node: NodeId): void {
   const { state } = x
@@ -1345,7 +1294,7 @@ function abandon(x: FencerWork, node: NodeId): void {
 
 /**
  * Ends an attempt. A valid success is reported even if the request was withdrawn. If an open request remains unanswered, a new
- * attempt begins. (spec/cluster/fencer.mu:364)
+ * attempt begins.
  */
 function finish(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
@@ -1375,18 +1324,18 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
 
 /**
  * These entries of `succeeded` mean that a member can use the device, and that all members have surveyed.
- * (spec/cluster/fencer/unfencing.mu:11)
+ * (spec/cluster/fencer/unfencing.mu)
  */
 function usable(device: string): Call {
   return Call$({ device, action: '#usable', required: true })
 }
 
-/** spec/cluster/fencer/unfencing.mu:12 */
+/** spec/cluster/fencer/unfencing.mu */
 function surveyed(): Call {
   return usable('#all')
 }
 
-/** spec/cluster/fencer/switching-on.mu:19 */
+/** spec/cluster/fencer/switching-on.mu */
 function maySwitchOn({ state }: FencerReading, node: NodeId): boolean {
   const attempt = valueAt(state.attempts, node, 'spec/cluster/fencer/switching-on.mu:20:19')
   return attempt.request.needsConsent &&
@@ -1395,7 +1344,7 @@ function maySwitchOn({ state }: FencerReading, node: NodeId): boolean {
     )
 }
 
-/** spec/cluster/fencer/switching-on.mu:26 */
+/** spec/cluster/fencer/switching-on.mu */
 function isClosingPorts(x: FencerReading, node: NodeId): boolean {
   const { state } = x
   return union(
@@ -1408,7 +1357,7 @@ function isClosingPorts(x: FencerReading, node: NodeId): boolean {
 
 /**
  * An unfencing also waits while the power is restored, because only the result of the attempt withdraws it.
- * (spec/cluster/fencer/switching-on.mu:62)
+ * (spec/cluster/fencer/switching-on.mu)
  */
 function isSwitchingOff({ state }: FencerReading, node: NodeId, unfencing: boolean): boolean {
   return has(state.attempts, node) &&
@@ -1419,7 +1368,7 @@ function isSwitchingOff({ state }: FencerReading, node: NodeId, unfencing: boole
 
 /**
  * A single power switch resets the target, whatever other calls are in flight.
- * (spec/cluster/fencer/switching-on.mu:68)
+ * (spec/cluster/fencer/switching-on.mu)
  */
 function mustPostpone({ state }: FencerReading, node: NodeId, topology: Topology): boolean {
   return has(state.switchingOn, node) &&
@@ -1431,29 +1380,25 @@ function mustPostpone({ state }: FencerReading, node: NodeId, topology: Topology
 
 /**
  * This entry of `succeeded` means that the device is still to be switched on.
- * (spec/cluster/fencer/split-levels.mu:16)
+ * (spec/cluster/fencer/split-levels.mu)
  */
 function leftOff(device: string): Call {
   return Call$({ device, action: '#left-off', required: false })
 }
 
-/** spec/cluster/fencer.mu:246 */
 function plan(levels: List<List<Device>>, action: string): List<List<Call>> {
   return new List<List<Call>>(levels.items.map(l => concat(queriesOf(l), callsOf(l, action))))
 }
 
-/** spec/cluster/fencer.mu:248 */
 function topologyFor({ state }: FencerReading, node: NodeId): Topology {
   return valueAt(state.attempts, node, '248:42').topology ??
     Topology$({ levels: List.of<Level>(), devices: List.of<Device>() })
 }
 
-/** spec/cluster/fencer.mu:249 */
 function deviceOf(x: FencerReading, node: NodeId, name2: string): Device {
   return itemAt(new List<Device>(topologyFor(x, node).devices.items.filter(d => d.name === name2)), 0, '249:49')
 }
 
-/** spec/cluster/fencer.mu:251 */
 function isBarred(x: FencerReading, node: NodeId, c: Call): boolean {
   const { self, state } = x
   const request = valueAt(state.attempts, node, '252:19').request
@@ -1462,7 +1407,7 @@ function isBarred(x: FencerReading, node: NodeId, c: Call): boolean {
 
 /**
  * Whether the attempt still answers an open request. An off also answers a request to reboot: a node that an operator switches off
- * is lost before the device answers, and must not be rebooted because of that. (spec/cluster/fencer.mu:274)
+ * is lost before the device answers, and must not be rebooted because of that.
  */
 function isWanted({ state }: FencerReading, node: NodeId): boolean {
   return has(keysOf(state.wanted), node) &&
@@ -1598,7 +1543,6 @@ const rules: Rules<FencerConfig, FencerState> = {
   draft: (before, write) => produce<FencerState, Open<FencerState>>(before, write),
 }
 
-/** spec/cluster/fencer.mu:122 */
 export const Fencer: Machine<FencerConfig, FencerState, {
   hears: SwitchOnDecided
     | QuerySwitchingOff
@@ -1633,7 +1577,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'cae84515a8087832e184f5b63ef9c28e65d9f9ce40c5205c544927d0375f9849',
+  hash: $hashes['cluster/fencer.Fencer'],
   config: settings.fields,
   phases: [],
   state: rules.state,

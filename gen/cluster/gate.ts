@@ -100,7 +100,6 @@ const { int, itemAt, max, valueAt } = partialOps(file)
 /**
  * What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
  * period, and have stopped everything that the configuration bans from them. A ring before `rolesProtocol` has no `roles`.
- * (spec/cluster/gate.mu:36)
  */
 export type GateView = Rec & {
   readonly cluster: Cluster
@@ -110,7 +109,6 @@ export type GateView = Rec & {
   readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>> | null
 }
 
-/** spec/cluster/gate.mu:44 */
 export type Refusal =
   | Rec & { readonly kind: 'NotConfigured' }
   | Rec & { readonly kind: 'NotMigratable' }
@@ -125,7 +123,7 @@ export type Refusal =
   | Rec & { readonly kind: 'MayBeActiveOn'; readonly nodes: SortedSet<NodeId> }
   | Rec & { readonly kind: 'ActiveWhileIsolated' }
 
-/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:60) */
+/** Every member emits this when the gate refuses an action of `node`. */
 export type ActivationRefused = Rec & {
   readonly kind: 'ActivationRefused'
   readonly node: NodeId
@@ -135,7 +133,6 @@ export type ActivationRefused = Rec & {
 
 /**
  * The scheduler takes a resource for stopped, but the gate does not. The site therefore does not report that it has vacated the ticket.
- * (spec/cluster/gate.mu:62)
  */
 export type TicketHeldBack = Rec & {
   readonly kind: 'TicketHeldBack'
@@ -217,14 +214,12 @@ const WithoutQuorum$ = maker<Refusal>('kind')
 const OppositeMayBeActive$ = maker<Refusal>('kind', 'resource')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 
-/** spec/cluster/gate.mu:64 */
 export function isActivation(job: Job): boolean {
   return among<string>(job.task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
 }
 
 /**
  * Why `node` must not run an activation. `target` is where the resource would become active, which is `node` except for `migrate_to`.
- * (spec/cluster/gate.mu:67)
  */
 export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId): Refusal | null {
   const cib = view.cluster.cib
@@ -310,7 +305,7 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
 
 /**
  * Unfencing gives the storage back to all that runs on an isolated node. This is the stop of an instance that may still be active
- * there, because its probe or its stop has failed. (spec/cluster/gate.mu:132)
+ * there, because its probe or its stop has failed.
  */
 export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null {
   const own = nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '133:50'), '133:27'))
@@ -330,21 +325,18 @@ export function stopDueBeforeUnfencing(view: GateView, node: NodeId): Job | null
 
 /**
  * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
- * (spec/cluster/gate.mu:146)
  */
 export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
   const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '147:38'), '147:15')
   return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
 }
 
-/** spec/cluster/gate.mu:151 */
 export function constrains(t: Ticket, role: number): boolean {
   return t.role !== promoted || role === promoted
 }
 
 /**
  * The resources that may be active, and that need the absence of one of this resource's tickets, or the reverse.
- * (spec/cluster/gate.mu:154)
  */
 export function activeOpposites(
   view: GateView,
@@ -366,7 +358,6 @@ export function activeOpposites(
   return names
 }
 
-/** spec/cluster/gate.mu:170 */
 export function possibleHolders(
   view: GateView,
   limits: Limits,
@@ -386,7 +377,6 @@ export function possibleHolders(
 /**
  * The remembered instances whose number is no longer configured, except for those that the scheduler sees and will stop. After a change
  * of `globally-unique`, each may be any of the new instances. One beyond `clone-max` competes only for a promotion.
- * (spec/cluster/gate.mu:188)
  */
 export function renumberedHolders(
   view: GateView,
@@ -412,7 +402,7 @@ export function renumberedHolders(
   return found
 }
 
-/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:205) */
+/** The highest role that the job's resource may have in a slot. */
 export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
   const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '206:37'), '206:14')
   const anyRole: number = valueAt(limits.most, promoted, '207:20') > 0 ? promoted : started
@@ -441,12 +431,10 @@ export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Sl
   return isTrusted ? stopped : Math.min(anyRole, inferredRoleAt(node, history, limits, least2))
 }
 
-/** spec/cluster/gate.mu:229 */
 export function isUnknown(history: History): boolean {
   return history.cleanedUp || size(history.outcomes) === 0
 }
 
-/** spec/cluster/gate.mu:230 */
 export function historyAt(view: GateView, job: Job, slot: Slot): History {
   return historyOf(
     nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '231:50'), '231:27')),
@@ -454,12 +442,11 @@ export function historyAt(view: GateView, job: Job, slot: Slot): History {
   )
 }
 
-/** spec/cluster/gate.mu:232 */
 export function entriesAt(view: GateView, job: Job, slot: Slot): List<Outcome> {
   return historyAt(view, job, slot).outcomes
 }
 
-/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:235) */
+/** Whether `migrate_to` is in flight or has succeeded in a slot. */
 export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
   const entries = entriesAt(view, job, source)
   const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '237:42'), '237:19').name
@@ -470,7 +457,6 @@ export function isMigratingTo(view: GateView, job: Job, source: Slot, target: No
     )
 }
 
-/** spec/cluster/gate.mu:245 */
 export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean {
   return keysOf(view.cluster.hosts).items.some(
     n => isMigratingTo(view, job, Slot$({ node: n, number: job.number }), target)
@@ -479,7 +465,7 @@ export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean 
 
 /**
  * Such a ring infers the role from the history, as its older members do. `GateInfers` (cluster/models/gate-roles) shows that the result can
- * be too low. (spec/cluster/gate.mu:252)
+ * be too low.
  */
 export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits, least2: number): number {
   const wasDemoted = !limits.fencesAfterStop &&
@@ -492,7 +478,6 @@ export function inferredRoleAt(node: NodeEntry, history: History, limits: Limits
 
 /**
  * The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
- * (spec/cluster/gate.mu:260)
  */
 export function highestRoleAfter(o: Outcome, ignored: boolean, wasDemoted: boolean): number {
   const seen = Math.max(stopped, roleShownBy(o.code))

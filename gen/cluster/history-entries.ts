@@ -28,7 +28,6 @@ import {
 
 /** Reads the entries of one operation history. `cluster/outcomes` describes and writes them. */
 
-/** spec/cluster/history-entries.mu:8 */
 export function isFailure(task: string, interval: number, expected: number, status: number, given2: number): boolean {
   const code = effectiveExitCode(given2)
   const answered = task === taskMonitor &&
@@ -37,47 +36,35 @@ export function isFailure(task: string, interval: number, expected: number, stat
   return status !== statusDone || code !== expected && !answered
 }
 
-/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/history-entries.mu:16) */
+/** Whether an entry shows a failure, as `failed` does for a result. */
 export function showsFailure(o: Outcome): boolean {
   return !among<number>(o.status, statusUnknown, statusPending, statusCancelled) &&
     isFailure(o.task, o.interval, o.expected, o.status, o.code)
 }
 
-/**
- * Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
- * (spec/cluster/history-entries.mu:21)
- */
+/** Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is. */
 export function isAction(task: string): boolean {
   return !among<string>(task, taskNotify, taskReloadAgent, taskCompare, taskAsyncmon, taskExpect)
 }
 
-/** spec/cluster/history-entries.mu:23 */
 export function isActionEntry(o: Outcome): boolean {
   return o.interval === 0 && !o.latest && isAction(o.task)
 }
 
-/** spec/cluster/history-entries.mu:25 */
 export function isMonitorEntry(o: Outcome): boolean {
   return o.interval > 0 && !o.latest
 }
 
-/** spec/cluster/history-entries.mu:27 */
 export function lastAction(entries: List<Outcome>): Outcome | null {
   return last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && o.status !== statusPending)))
 }
 
-/**
- * Whether a recurring monitor has found the resource running, as after a start by hand.
- * (spec/cluster/history-entries.mu:31)
- */
+/** Whether a recurring monitor has found the resource running, as after a start by hand. */
 export function isSeenRunning(entries: List<Outcome>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === statusDone && showsHealthy(o.code))
 }
 
-/**
- * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
- * (spec/cluster/history-entries.mu:35)
- */
+/** Whether the resource is running. A pending or failed stop counts as running, and a pending start does not. */
 export function runs(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
     given(
@@ -95,10 +82,7 @@ export function runs(entries: List<Outcome>): boolean {
     )
 }
 
-/**
- * Whether the resource is running, or a failed or pending action may have left it running.
- * (spec/cluster/history-entries.mu:48)
- */
+/** Whether the resource is running, or a failed or pending action may have left it running. */
 export function mayRun(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
     given(
@@ -113,7 +97,7 @@ export function mayRun(entries: List<Outcome>): boolean {
     )
 }
 
-/** Whether the last action is a failed demotion. (spec/cluster/history-entries.mu:64) */
+/** Whether the last action is a failed demotion. */
 export function mayStillBePromoted(entries: List<Outcome>): boolean {
   const o = lastAction(entries)
   if (o !== null) return o.task === taskDemote && showsFailure(o)

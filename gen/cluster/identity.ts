@@ -59,7 +59,6 @@ const { itemAt, replaceAt, valueAt } = partialOps(file)
 /**
  * A node of a nodelist. `key` is its name in lower case, and `id` its attribute `#id`. A node is `unnamed` if the file has only its IP
  * address, which then serves as its name unless the CIB has another for that id. A node with a kept name counts as `unnamed` too.
- * (spec/cluster/identity.mu:24)
  */
 export type NodeName = Rec & {
   readonly name: string
@@ -69,7 +68,7 @@ export type NodeName = Rec & {
   readonly satellite: boolean
 }
 
-/** The nodelist of one corosync.conf. `version` is `totem.config_version`. (spec/cluster/identity.mu:31) */
+/** The nodelist of one corosync.conf. `version` is `totem.config_version`. */
 export type NodelistFile = Rec & {
   readonly version: number
   readonly dynamic: boolean
@@ -78,7 +77,7 @@ export type NodelistFile = Rec & {
 
 /**
  * A member's knowledge of names. `witnessed` holds the machines that were members and may still run resources. `established`: its
- * daemon has been in a quorate cluster whose startup wait was over. (spec/cluster/identity.mu:35)
+ * daemon has been in a quorate cluster whose startup wait was over.
  */
 export type Naming = Rec & {
   readonly file: NodelistFile
@@ -88,7 +87,7 @@ export type Naming = Rec & {
 
 /**
  * Why a member must leave. `IdInUse`, `NameInUse`: another machine has its id or its name. `OutdatedFile`: a newer nodelist gives it
- * another name. (spec/cluster/identity.mu:39)
+ * another name.
  */
 export type Rejection =
   | Rec & { readonly kind: 'IdInUse'; readonly name: string }
@@ -149,17 +148,15 @@ const Block$ = maker<Block>('rule', 'values')
 const NodeEntry$ = maker<NodeEntry>('name', 'permanent', 'transient', 'failures', 'promotions', 'health', 'peer')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
-/** spec/cluster/identity.mu:41 */
 export function differ(one: NodeName, other: NodeName): boolean {
   return one.key !== other.key && !one.unnamed && !other.unnamed
 }
 
-/** spec/cluster/identity.mu:43 */
 export function ownNames(namings: SortedMap<NodeId, Naming>): SortedMap<NodeId, NodeName> {
   return mapValues(namings, (naming, n) => valueAt(naming.file.names, n, '43:59'))
 }
 
-/** The members that cannot stay on this ring. (spec/cluster/identity.mu:46) */
+/** The members that cannot stay on this ring. */
 export function rejections(namings: SortedMap<NodeId, Naming>): SortedMap<NodeId, Rejection> {
   let found: SortedMap<NodeId, Rejection> = emptyMap<NodeId, Rejection>()
   for (const n of keysOf(namings).items) {
@@ -182,7 +179,6 @@ export function rejections(namings: SortedMap<NodeId, Naming>): SortedMap<NodeId
   return found
 }
 
-/** spec/cluster/identity.mu:60 */
 export function objectionsTo(node: NodeId, naming: Naming, others: List<Naming>): List<Rejection> {
   const own = valueAt(naming.file.names, node, '61:13')
   const earlier = new List<NodeName>(
@@ -223,7 +219,7 @@ export function objectionsTo(node: NodeId, naming: Naming, others: List<Naming>)
   return found
 }
 
-/** Adds the candidates whose id and name are both free. (spec/cluster/identity.mu:77) */
+/** Adds the candidates whose id and name are both free. */
 export function withFreeNames(
   names: SortedMap<NodeId, NodeName>,
   candidates: SortedMap<NodeId, NodeName>,
@@ -239,10 +235,7 @@ export function withFreeNames(
   return all
 }
 
-/**
- * The members of a new ring, and the absent machines that any of them has witnessed.
- * (spec/cluster/identity.mu:88)
- */
+/** The members of a new ring, and the absent machines that any of them has witnessed. */
 export function allWitnessed(namings: SortedMap<NodeId, Naming>): SortedMap<NodeId, NodeName> {
   let names: SortedMap<NodeId, NodeName> = ownNames(namings)
   for (const naming of namings.values) {
@@ -251,10 +244,7 @@ export function allWitnessed(namings: SortedMap<NodeId, Naming>): SortedMap<Node
   return names
 }
 
-/**
- * The name of each id. Where files of the same version disagree, the name in the CIB stays.
- * (spec/cluster/identity.mu:95)
- */
+/** The name of each id. Where files of the same version disagree, the name in the CIB stays. */
 export function agreedNames(
   witnessed: SortedMap<NodeId, NodeName>,
   files: List<NodelistFile>,
@@ -279,7 +269,7 @@ export function agreedNames(
   return names
 }
 
-/** The ids to which a nodelist gives another name than the CIB. (spec/cluster/identity.mu:109) */
+/** The ids to which a nodelist gives another name than the CIB. */
 export function misnamed(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(keepKeys(names, keysOf(cib.hosts))).filter(
@@ -288,10 +278,7 @@ export function misnamed(cib: Seating, names: SortedMap<NodeId, NodeName>): Sort
   )
 }
 
-/**
- * The nodes whose entry a correction would rename, although it belongs to their id alone.
- * (spec/cluster/identity.mu:113)
- */
+/** The nodes whose entry a correction would rename, although it belongs to their id alone. */
 export function renamable(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, string> {
   const differing = mapOf<NodeId, string>(
     pairs(keepKeys(names, keysOf(cib.hosts))).filter(
@@ -305,7 +292,7 @@ export function renamable(cib: Seating, names: SortedMap<NodeId, NodeName>): Sor
   return keepPairs(differing, (n2, name2) => get(places, n2) === valueAt(cib.hosts, n2, '121:74'))
 }
 
-/** Marks the names that yield to those of the CIB. (spec/cluster/identity.mu:125) */
+/** Marks the names that yield to those of the CIB. */
 export function withKept(
   names: SortedMap<NodeId, NodeName>,
   kept: SortedMap<NodeId, string>,
@@ -320,20 +307,14 @@ export function withKept(
   )
 }
 
-/**
- * The names that yield to those of the CIB, as a member has marked them in its file.
- * (spec/cluster/identity.mu:129)
- */
+/** The names that yield to those of the CIB, as a member has marked them in its file. */
 export function keptIn(file2: NodelistFile): SortedMap<NodeId, string> {
   return mapOf<NodeId, string>(
     pairs(file2.names).filter(([n, one]) => one.unnamed).map(([n, one]) => [n, one.name] as const),
   )
 }
 
-/**
- * The nodes that a reload would rename although they may run resources. Such a reload is refused.
- * (spec/cluster/identity.mu:132)
- */
+/** The nodes that a reload would rename although they may run resources. Such a reload is refused. */
 export function renamedWhileActive(
   cib: Seating,
   roster: Roster,
@@ -348,7 +329,6 @@ export function renamedWhileActive(
 
 /**
  * The block of a node's attributes with those that the scheduler defines. The block of a standby by command precedes it.
- * (spec/cluster/identity.mu:136)
  */
 export function builtInBlock(entry: NodeEntry): number {
   return first(
@@ -359,19 +339,16 @@ export function builtInBlock(entry: NodeEntry): number {
     0
 }
 
-/** spec/cluster/identity.mu:138 */
 export function builtInsOf(entry: NodeEntry): SortedMap<string, Value> {
   return itemAt(entry.permanent, builtInBlock(entry), '138:53').values
 }
 
-/** spec/cluster/identity.mu:139 */
 export function keyOf(entry: NodeEntry): string {
   return valueAt(builtInsOf(entry), '#uname', '139:36').text
 }
 
 /**
  * The name that an entry has in the CIB's text, which a correction leaves as it is. It is empty for a new entry.
- * (spec/cluster/identity.mu:142)
  */
 export function writtenName(entry: NodeEntry): string {
   return (get(builtInsOf(entry), '#written') ?? textual(entry.name)).text
@@ -379,7 +356,6 @@ export function writtenName(entry: NodeEntry): string {
 
 /**
  * The entry of each id. Attributes belong to a machine, so an entry goes to the id that has its name. Failing that, it stays with its id.
- * (spec/cluster/identity.mu:145)
  */
 export function entriesByNode(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, number> {
   const byKey = mapOf<string, number>(
@@ -405,7 +381,6 @@ export function entriesByNode(cib: Seating, names: SortedMap<NodeId, NodeName>):
 /**
  * The CIB's nodes, with one entry for each id and the right name in each. An entry that belongs to no id is dropped, since it could
  * be neither reached nor fenced. The `required` nodes are added if they are missing.
- * (spec/cluster/identity.mu:162)
  */
 export function reconciled(cib: Seating, names: SortedMap<NodeId, NodeName>, required: SortedSet<NodeId>): Seating {
   const places = entriesByNode(cib, names)
@@ -428,7 +403,6 @@ export function reconciled(cib: Seating, names: SortedMap<NodeId, NodeName>, req
   })
 }
 
-/** spec/cluster/identity.mu:179 */
 export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
   let entry: NodeEntry = alter(given2, { name: now.name })
   const block = builtInBlock(given2)
@@ -450,7 +424,6 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
   return entry
 }
 
-/** spec/cluster/identity.mu:187 */
 export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEntry {
   let builtIns: SortedMap<string, Value> = mapOf<string, Value>([['#kind', textual('cluster')]])
   if (satellite) {
@@ -474,7 +447,6 @@ export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEnt
   })
 }
 
-/** spec/cluster/identity.mu:207 */
 export function textual(given2: string): Value {
   return Value$({ text: given2, truth: null, score: null, ms: null, number: null, thousandths: null })
 }

@@ -77,6 +77,7 @@ import {
   UnmanageTicketShape,
 } from '../cluster/ticket-members.ts'
 import { ticketMembersProtocol } from '../cluster/versions.ts'
+import { $hashes } from '../hashes.ts'
 import { type LookAhead, LookAheadShape, type TakeDeliveries, TakeDeliveriesShape } from '../totem/delivery-queue.ts'
 import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 
@@ -97,16 +98,14 @@ import { type Regular, RegularShape, type Ring } from '../totem/types.ts'
 const file = 'spec/cluster/leases.mu'
 const { delay, int, valueAt } = partialOps(file)
 
-/** To the runtime: a lease has expired on this node. (spec/cluster/leases.mu:19) */
+/** To the runtime: a lease has expired on this node. */
 export type LeaseExpired = Rec & { readonly kind: 'LeaseExpired'; readonly ticket: string }
 
 /**
  * From the controller, whose plan holds up the ring's messages. `GrantInDoubt` answers if they may hold the end of a grant.
- * (spec/cluster/leases.mu:21)
  */
 export type WatchGrants = Rec & { readonly kind: 'WatchGrants' }
 
-/** spec/cluster/leases.mu:22 */
 export type GrantInDoubt = Rec & { readonly kind: 'GrantInDoubt' }
 
 export const LeaseExpiredShape: RecordShape = {
@@ -241,14 +240,14 @@ function react(name: string): Reaction<LeasesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/ticket-members.mu:39 */
+/** spec/cluster/ticket-members.mu */
 function onProtocolAgreed(x: LeasesWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   state.mutesMembers = x.wrote(19, protocol < ticketMembersProtocol)
   reportMembers(x)
 }
 
-/** spec/cluster/ticket-members.mu:49 */
+/** spec/cluster/ticket-members.mu */
 function onMemberIntroduced(x: LeasesWork, { tickets }: MemberIntroduced): void {
   const { state } = x
   for (const ticket of tickets.items) {
@@ -260,14 +259,14 @@ function onMemberIntroduced(x: LeasesWork, { tickets }: MemberIntroduced): void 
   reportMembers(x)
 }
 
-/** spec/cluster/ticket-members.mu:56 */
+/** spec/cluster/ticket-members.mu */
 function onMemberSilence(x: LeasesWork, { ticket }: MemberSilence): void {
   const { state } = x
   state.hostedTickets = x.wrote(23, without(state.hostedTickets, setOf<string>([ticket])))
   reportMembers(x)
 }
 
-/** spec/cluster/ticket-members.mu:61 */
+/** spec/cluster/ticket-members.mu */
 function onUnmanageTicket(x: LeasesWork, { ticket }: UnmanageTicket): void {
   const { state } = x
   if (x.asked(24, !state.mutesMembers)) {
@@ -275,7 +274,7 @@ function onUnmanageTicket(x: LeasesWork, { ticket }: UnmanageTicket): void {
   }
 }
 
-/** spec/cluster/ticket-members.mu:64 */
+/** spec/cluster/ticket-members.mu */
 function onCallMember(x: LeasesWork, { id, host, request }: CallMember): void {
   const { state } = x
   if (x.asked(25, !state.mutesMembers)) {
@@ -286,7 +285,7 @@ function onCallMember(x: LeasesWork, { id, host, request }: CallMember): void {
   }
 }
 
-/** spec/cluster/ticket-members.mu:67 */
+/** spec/cluster/ticket-members.mu */
 function onAnswerCall(x: LeasesWork, { id, caller, answer }: AnswerCall): void {
   const { state } = x
   if (x.asked(26, !state.mutesMembers)) {
@@ -297,23 +296,18 @@ function onAnswerCall(x: LeasesWork, { id, caller, answer }: AnswerCall): void {
   }
 }
 
-/** spec/cluster/leases.mu:45 */
 function onRegular(x: LeasesWork, { ring }: Regular): void {
   const { state } = x
   state.position = x.wrote(27, Place$({ ring, index: 0 }))
   state.memberHosts = x.wrote(28, emptyMap<NodeId, SortedSet<string>>())
 }
 
-/** spec/cluster/leases.mu:50 */
 function onTakeDeliveries(x: LeasesWork, { waited }: TakeDeliveries): void {
   const { state } = x
   state.lag = x.wrote(29, waited)
 }
 
-/**
- * A lease that this node times ends with `LeaseExpired`. A grant without a lease ends only with a message.
- * (spec/cluster/leases.mu:53)
- */
+/** A lease that this node times ends with `LeaseExpired`. A grant without a lease ends only with a message. */
 function onWatchGrants(x: LeasesWork): void {
   const { state } = x
   if (x.asked(30, !subset(keysOf(state.grants), keysOf(state.held)))) {
@@ -323,7 +317,6 @@ function onWatchGrants(x: LeasesWork): void {
   }
 }
 
-/** spec/cluster/leases.mu:60 */
 function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
   const { state } = x
   if (!x.asked(32, msg.kind === 'Asked')) return x.refuse(32) // it is no revocation
@@ -339,7 +332,6 @@ function onMessageQueued(x: LeasesWork, { msg }: MessageQueued): void {
   } else {}
 }
 
-/** spec/cluster/leases.mu:65 */
 function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
   const { state } = x
   if (!x.asked(35, !established)) return x.refuse(35) // the state belongs to this cluster
@@ -347,10 +339,7 @@ function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
   state.managedTickets = x.wrote(37, state.hostedTickets)
 }
 
-/**
- * `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
- * (spec/cluster/leases.mu:72)
- */
+/** `TicketReport` is sent before the controller's report, so the tickets are known before the first transition. */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
   state.grants = x.wrote(38, emptyMap<string, Grant>())
@@ -364,7 +353,6 @@ function onSynchronized(x: LeasesWork): void {
   }
 }
 
-/** spec/cluster/leases.mu:81 */
 function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -389,7 +377,6 @@ function onAnnounced(x: LeasesWork, { word: msg, from: from2 }: Announced): void
   }
 }
 
-/** spec/cluster/leases.mu:107 */
 function onAsk(x: LeasesWork, { order }: Ask): void {
   if (!x.asked(43, order.kind === 'LeaseTicket')) return x.refuse(43) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
@@ -398,7 +385,6 @@ function onAsk(x: LeasesWork, { order }: Ask): void {
   } else {}
 }
 
-/** spec/cluster/leases.mu:112 */
 function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   const { self, state } = x
   matched: {
@@ -440,12 +426,11 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/leases.mu:146 */
 function onExpires(x: LeasesWork, { ticket }: Expires): void {
   expire(x, ticket)
 }
 
-/** spec/cluster/ticket-members.mu:44 */
+/** spec/cluster/ticket-members.mu */
 function reportMembers(x: LeasesWork): void {
   const { state } = x
   // there is nothing to report, or a node would not understand it
@@ -461,7 +446,7 @@ function reportMembers(x: LeasesWork): void {
   }))
 }
 
-/** spec/cluster/ticket-members.mu:71 */
+/** spec/cluster/ticket-members.mu */
 function receiveOfMembers(x: LeasesWork, msg: CibWord, from2: NodeId): void {
   const { self, state } = x
   matched: {
@@ -508,10 +493,7 @@ function receiveOfMembers(x: LeasesWork, msg: CibWord, from2: NodeId): void {
   }
 }
 
-/**
- * Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
- * (spec/cluster/leases.mu:90)
- */
+/** Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie. */
 function mergeOfLeases(
   x: LeasesWork,
   theirs: SortedMap<string, Grant>,
@@ -555,13 +537,11 @@ function mergeOfLeases(
   publish(x)
 }
 
-/** spec/cluster/leases.mu:105 */
 function publish(x: LeasesWork): void {
   const { state } = x
   x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
-/** spec/cluster/leases.mu:132 */
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
   state.position = x.wrote(13, alter(state.position, { index: int(state.position.index + 1, '133:23') }))
@@ -569,7 +549,6 @@ function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean)
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
 }
 
-/** spec/cluster/leases.mu:138 */
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
@@ -583,7 +562,6 @@ function revoke(x: LeasesWork, ticket: string): void {
   mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
 }
 
-/** spec/cluster/leases.mu:147 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
@@ -601,12 +579,12 @@ function expire(x: LeasesWork, ticket: string): void {
   state.held = x.wrote(18, dropKeys(state.held, setOf<string>([ticket])))
 }
 
-/** spec/cluster/ticket-members.mu:37 */
+/** spec/cluster/ticket-members.mu */
 function isHosted({ state }: LeasesReading, ticket: string): boolean {
   return has(state.hostedTickets, ticket) || state.memberHosts.values.some(tickets => has(tickets, ticket))
 }
 
-/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:103) */
+/** The grants that are later than their ticket's last revocation. */
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
@@ -693,7 +671,6 @@ const rules: Rules<LeasesConfig, LeasesState> = {
   draft: (before, write) => produce<LeasesState, Open<LeasesState>>(before, write),
 }
 
-/** spec/cluster/leases.mu:24 */
 export const Leases: Machine<LeasesConfig, LeasesState, {
   hears: ProtocolAgreed
     | MemberIntroduced
@@ -715,7 +692,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '8200dcdd8889be1e7eef67ca6e84e1e6d6b7436cf4a1ec343c4fe7cfe8490a34',
+  hash: $hashes['cluster/leases.Leases'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -53,19 +53,16 @@ import { type Ring, RingShape } from '../totem/types.ts'
 const file = 'spec/cluster/messages.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/**
- * A sequence number in the total order: a ring, and the number of events counted on it so far.
- * (spec/cluster/messages.mu:30)
- */
+/** A sequence number in the total order: a ring, and the number of events counted on it so far. */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
- * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:34)
+ * `hosts` maps each node id to its index in `cib.nodes`.
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:36) */
+/** A member's copy of the CIB, including status, as of sequence number `place`. */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
@@ -75,7 +72,7 @@ export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
  * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
  * - `defined`: for each resource, the revision at which its parameters last changed.
  * - `imported`: the revision that was taken over from a release that stored no lineage.
- * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:44)
+ * - `edits`: the receipts and history of edits (see `cluster/edits`).
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -88,7 +85,6 @@ export type Configuration = Rec & {
 
 /**
  * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
- * (spec/cluster/messages.mu:53)
  */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
@@ -105,7 +101,6 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
  * - `rebooting`: the nodes for which the sender has called a device to reboot them, and the ring of each call (see `controller/reboots`).
  * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
  * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
- * (spec/cluster/messages.mu:67)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -123,16 +118,14 @@ export type Report = Rec & {
 
 /**
  * A resource is locked to `node` (see `cluster/shutdown-locks`). `since` is the cluster's time, once that has been read.
- * (spec/cluster/messages.mu:86)
  */
 export type ShutdownLock = Rec & { readonly node: NodeId; readonly since: number | null }
 
-/** The cluster's time and the locks by resource, as a member last knew them. (spec/cluster/messages.mu:88) */
+/** The cluster's time and the locks by resource, as a member last knew them. */
 export type Carryover = Rec & { readonly time: LocalTime | null; readonly locks: SortedMap<string, ShutdownLock> }
 
 /**
  * An operator states that a resource has at most this role on a node. `number` selects one instance of a globally unique clone.
- * (spec/cluster/messages.mu:91)
  */
 export type RoleConfirmation = Rec & {
   readonly resource: string
@@ -141,7 +134,7 @@ export type RoleConfirmation = Rec & {
   readonly role: number
 }
 
-/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:94) */
+/** A request to the cluster, from an operator or from the daemon itself. */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -165,7 +158,7 @@ export type Order =
 
 /**
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
- * was sent on an earlier ring. (spec/cluster/messages.mu:135)
+ * was sent on an earlier ring.
  */
 export type CibWord =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
@@ -297,38 +290,31 @@ export type CibWord =
     readonly answer: string
   }
 
-/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:271) */
+/** Multicasts a message to all members, including this one. */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:273) */
+/** Delivers a message, in the ring's total order. */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
-/**
- * A message that still waits in the queue of `totem/delivery-queue`, and may never take effect.
- * (spec/cluster/messages.mu:275)
- */
+/** A message that still waits in the queue of `totem/delivery-queue`, and may never take effect. */
 export type MessageQueued = Rec & { readonly kind: 'MessageQueued'; readonly msg: CibWord }
 
 /**
  * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
  * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
- * (spec/cluster/messages.mu:279)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** The result of `RunAgent`. (spec/cluster/messages.mu:281) */
+/** The result of `RunAgent`. */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/**
- * Comes before the `AgentExited` of a stop whose agent asks for settling stops.
- * (spec/cluster/messages.mu:283)
- */
+/** Comes before the `AgentExited` of a stop whose agent asks for settling stops. */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
  * other parameters than the stored CIB has.
- * `sameBoot`: the machine has not been reset since. (spec/cluster/messages.mu:287)
+ * `sameBoot`: the machine has not been reset since.
  */
 export type Inherited = Rec & {
   readonly kind: 'Inherited'
@@ -338,11 +324,10 @@ export type Inherited = Rec & {
 
 /**
  * Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
- * (spec/cluster/messages.mu:289)
  */
 export type CompareParameters = Rec & { readonly kind: 'CompareParameters'; readonly job: Job }
 
-/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:291) */
+/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly job: Job
@@ -352,67 +337,53 @@ export type ParametersCompared = Rec & {
 /**
  * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
  * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
- * (spec/cluster/messages.mu:294)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/**
- * The answer to `SubmitRequest`. `done` means that all members have applied the request.
- * (spec/cluster/messages.mu:296)
- */
+/** The answer to `SubmitRequest`. `done` means that all members have applied the request. */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** Withdraws an unanswered request. (spec/cluster/messages.mu:298) */
+/** Withdraws an unanswered request. */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:300) */
+/** The time in seconds, given periodically so that failures expire. */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
-/** Asks the runtime for the local time. `ClockRead` is the answer. (spec/cluster/messages.mu:302) */
+/** Asks the runtime for the local time. `ClockRead` is the answer. */
 export type ReadClock = Rec & { readonly kind: 'ReadClock' }
 
-/** spec/cluster/messages.mu:303 */
 export type ClockRead = Rec & { readonly kind: 'ClockRead'; readonly reading: LocalTime }
 
-/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:306) */
+/** A clean shutdown was not possible, and the node leaves regardless. */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:308) */
+/** The cluster reports this node as fenced, although it still runs. */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** `node` has computed another plan than this member. (spec/cluster/messages.mu:310) */
+/** `node` has computed another plan than this member. */
 export type PlansDiffer = Rec & { readonly kind: 'PlansDiffer'; readonly node: NodeId }
 
-/** The planner has ended with an error on this member. (spec/cluster/messages.mu:312) */
+/** The planner has ended with an error on this member. */
 export type PlanFailed = Rec & { readonly kind: 'PlanFailed'; readonly error: string }
 
-/**
- * In place of `Planned`: the steps of `cluster/planner/fallback` begin, and fence these nodes.
- * (spec/cluster/messages.mu:314)
- */
+/** In place of `Planned`: the steps of `cluster/planner/fallback` begin, and fence these nodes. */
 export type FallbackBegun = Rec & { readonly kind: 'FallbackBegun'; readonly fenced: SortedSet<NodeId> }
 
-/**
- * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
- * (spec/cluster/messages.mu:316)
- */
+/** After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more. */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
-/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:319) */
+/** To replication, at startup: the CIB to use if none is stored. */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:321) */
+/** From replication, at startup: the stored CIB. */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/**
- * From replication, before `Synchronized`: the new ring uses this version of the protocol.
- * (spec/cluster/messages.mu:323)
- */
+/** From replication, before `Synchronized`: the new ring uses this version of the protocol. */
 export type ProtocolAgreed = Rec & { readonly kind: 'ProtocolAgreed'; readonly protocol: number }
 
 /**
  * From replication, before `Synchronized`: the stored state was of another cluster. If this daemon was `established` in that one, what
- * it knows of the other machines still holds. (spec/cluster/messages.mu:326)
+ * it knows of the other machines still holds.
  */
 export type StateSetAside = Rec & {
   readonly kind: 'StateSetAside'
@@ -422,7 +393,7 @@ export type StateSetAside = Rec & {
 
 /**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster/messages.mu:329)
+ * this node's previous configuration.
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
@@ -432,45 +403,32 @@ export type Synchronized = Rec & {
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster/messages.mu:331)
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:333) */
+/** From replication: the configuration has changed on the current ring. */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:335) */
+/** From replication: apply a request that does not change the configuration. */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/**
- * From the leases: the granted tickets. The value is true for a ticket on standby.
- * (spec/cluster/messages.mu:337)
- */
+/** From the leases: the granted tickets. The value is true for a ticket on standby. */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/**
- * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster/messages.mu:339)
- */
+/** From the attributes: the transient attributes that the scheduler sees, by node and name. */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
   readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
 }
 
-/**
- * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster/messages.mu:341)
- */
+/** To the fence scheduler: all fencing that the transition waits for. It replaces the previous set. */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
-/**
- * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
- * (spec/cluster/messages.mu:343)
- */
+/** To the fence scheduler: an operator on node `origin` has asked to fence `node`. */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
   readonly node: NodeId
@@ -480,14 +438,13 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster/messages.mu:345)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
  * was computed from, at sequence number `place`, since the configuration may change again in the same step. The `deferred` actions are left
- * to a later transition. (spec/cluster/messages.mu:349)
+ * to a later transition.
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -500,23 +457,21 @@ export type Planned = Rec & {
 
 /**
  * To the executor: run an operation. `action` is its index in the transition, or -1 for an operation that the controller added.
- * (spec/cluster/messages.mu:351)
  */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster/messages.mu:352 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** From the executor: the result of an operation. (spec/cluster/messages.mu:354) */
+/** From the executor: the result of an operation. */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:356) */
+/** To the executor: emit `ReadyToExit` once the running agents have ended. */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
  * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:360)
+ * `RemoteLost`, no transition is computed until `Proceed`.
  */
 export type Expecting = Rec & {
   readonly kind: 'Expecting'
@@ -527,34 +482,29 @@ export type Expecting = Rec & {
   readonly redefined: boolean
 }
 
-/**
- * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
- * (spec/cluster/messages.mu:368)
- */
+/** To `cluster/remote-nodes`: a command for a satellite, which its parent forwards. */
 export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster/messages.mu:370)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster/messages.mu:372)
  */
 export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** A satellite has reported its whole state. (spec/cluster/messages.mu:374) */
+/** A satellite has reported its whole state. */
 export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
 
-/** These satellites get a new grace period. (spec/cluster/messages.mu:376) */
+/** These satellites get a new grace period. */
 export type GraceRenewed = Rec & { readonly kind: 'GraceRenewed'; readonly satellites: SortedSet<NodeId> }
 
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:378) */
+/** A satellite's session has ended, so its state is no longer known. */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** The result of an operation on a satellite. (spec/cluster/messages.mu:380) */
+/** The result of an operation on a satellite. */
 export type RemoteRan = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
@@ -562,18 +512,14 @@ export type RemoteRan = Rec & {
   readonly ending: Ending
 }
 
-/** A satellite wants to shut down. (spec/cluster/messages.mu:382) */
+/** A satellite wants to shut down. */
 export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
-/**
- * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster/messages.mu:384)
- */
+/** These satellites may start resources on this ring, which must be stored in `seen` first. */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster/messages.mu:386)
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
@@ -1339,10 +1285,7 @@ const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandt
  */
 export const shutdownBarrierId: number = 0
 
-/**
- * The members whose daemon has started since another member called a device to reboot them.
- * (spec/cluster/messages.mu:82)
- */
+/** The members whose daemon has started since another member called a device to reboot them. */
 export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(reports).filter(
@@ -1351,10 +1294,7 @@ export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSe
   )
 }
 
-/**
- * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/messages.mu:126)
- */
+/** Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold. */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' ||
     order.kind === 'ConfirmFenced' ||
@@ -1363,41 +1303,37 @@ export function isPerishable(order: Order): boolean {
     order.kind === 'FenceAtOnce'
 }
 
-/** spec/cluster/messages.mu:388 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '388:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster/messages.mu:389 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** spec/cluster/messages.mu:390 */
 export function mappingOf(cluster: Cluster): Seating {
   return Seating$({ nodes: cluster.cib.nodes, hosts: cluster.hosts })
 }
 
-/** spec/cluster/messages.mu:391 */
 export function withMapping(cluster: Cluster, now: Seating): Cluster {
   return alter(cluster, { hosts: now.hosts, cib: alter(cluster.cib, { nodes: now.nodes }) })
 }
 
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:395) */
+/** The order of sequence numbers: by ring id, then by index. */
 export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** A boolean as the value of an attribute. (spec/cluster/messages.mu:401) */
+/** A boolean as the value of an attribute. */
 export function booleanValue(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:405) */
+/** Adds the transient attributes to the nodes of a CIB. */
 export function withTransientAttributes(
   given2: Cluster,
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,

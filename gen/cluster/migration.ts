@@ -94,10 +94,7 @@ import { type Block, type Rule, type Value, boolValue } from '../policy/values.t
 const file = 'spec/cluster/migration.mu'
 const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
-/**
- * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:316)
- */
+/** The node names of a migration's source and target, as histories record them. */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
 export const RouteShape: RecordShape = {
@@ -114,15 +111,11 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:30 */
 export function allows(blocks: List<Block>): boolean {
   return blocks.items.some(b => boolValue(b.values, 'allow-migrate', false))
 }
 
-/**
- * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
- * (spec/cluster/migration.mu:33)
- */
+/** The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults. */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
   if (!all && !cib.resources.items.some(r => allows(r.meta))) {
@@ -136,7 +129,6 @@ export function migratable(cib: Cib): SortedSet<string> {
   )
 }
 
-/** spec/cluster/migration.mu:43 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -146,18 +138,12 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
   return false
 }
 
-/**
- * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
- * (spec/cluster/migration.mu:49)
- */
+/** Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph. */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
 }
 
-/**
- * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
- * (spec/cluster/migration.mu:52)
- */
+/** Whether there is an unclean node that this transition does not fence. It may still be migrating a resource. */
 export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
@@ -168,7 +154,7 @@ export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolea
 
 /**
  * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
- * successors are dropped instead. (spec/cluster/migration.mu:59)
+ * successors are dropped instead.
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
@@ -229,7 +215,7 @@ export function withReprobes(
   return steps
 }
 
-/** Whether the last action was a probe that failed with the same result. (spec/cluster/migration.mu:99) */
+/** Whether the last action was a probe that failed with the same result. */
 export function repeatsFailedProbe(previous: Outcome | null, ending: Ending): boolean {
   if (previous !== null) return previous.task === taskMonitor &&
     showsFailure(previous) &&
@@ -240,7 +226,6 @@ export function repeatsFailedProbe(previous: Outcome | null, ending: Ending): bo
 
 /**
  * Adds an `expect` step before each `migrate_to`. It has the action, and therefore the parameters, of the `migrate_from`.
- * (spec/cluster/migration.mu:105)
  */
 export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
@@ -276,7 +261,7 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
 
 /**
  * Makes the stop on the target of an interrupted migration wait for fencing. The resource could otherwise arrive after that stop, when
- * the target has dropped its record. (spec/cluster/migration.mu:124)
+ * the target has dropped its record.
  */
 export function withTargetsStoppedLast(
   steps: SortedMap<number, Step>,
@@ -305,7 +290,6 @@ export function withTargetsStoppedLast(
   )
 }
 
-/** spec/cluster/migration.mu:138 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -321,7 +305,7 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:148)
+ * neither a history nor a first probe is excluded from resource discovery.
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
   if (!itemAt(work.hosts, host, '149:10').online || itemAt(work.hosts, host, '149:37').unclean) {
@@ -334,7 +318,6 @@ export function seemsInactive(work: Work_, host: number, probe: Job, ahead: Sort
 /**
  * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
  * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
- * (spec/cluster/migration.mu:156)
  */
 export function isArriving(work: Work_, host: number, probe: Job): boolean {
   return work.resources.items.some(
@@ -345,7 +328,6 @@ export function isArriving(work: Work_, host: number, probe: Job): boolean {
 /**
  * The steps that continue a migration after one of its halves has succeeded: `migrate_from`, and then the stop on the source. They run even
  * after an abort, which must not leave the resource paused. Until that stop, the scheduler would neither migrate nor reload it.
- * (spec/cluster/migration.mu:165)
  */
 export function continuations(steps: SortedMap<number, Step>, job: Job, source: number | null): SortedSet<number> {
   return job.task === taskMigrateTo
@@ -353,7 +335,6 @@ export function continuations(steps: SortedMap<number, Step>, job: Job, source: 
     : setOf<number>(pairs(steps).filter(([id, s]) => stopsOn(s, job, source)).map(([id, s]) => id))
 }
 
-/** spec/cluster/migration.mu:167 */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(([id, s]) => taskOf(s) === taskMigrateFrom && concerns(s, setOf<string>([job.name]))).map(
@@ -362,7 +343,6 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
   )
 }
 
-/** spec/cluster/migration.mu:169 */
 export function stopsOn(step: Step, job: Job, host: number | null): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -375,7 +355,6 @@ export function stopsOn(step: Step, job: Job, host: number | null): boolean {
 /**
  * Whether a step stops a resource on the source of a migration that an earlier transition has completed. The scheduler neither reloads
  * nor migrates the resource in that graph, so another one has to follow. `MigrationReloadsAborted` checks that.
- * (spec/cluster/migration.mu:176)
  */
 export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
   return steps.values.some(
@@ -385,7 +364,6 @@ export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work
 
 /**
  * The same if the source is fenced, or if a stop ends a failed migration. The scheduler may count that as two instances of a clone.
- * (spec/cluster/migration.mu:180)
  */
 export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
   return steps.values.some(
@@ -407,7 +385,7 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_)
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
  * Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:194)
+ * record migrations, so nothing migrates in a cluster that has any.
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -430,7 +408,6 @@ export function withSafeMigrations(cib: Cib): Cib {
 
 /**
  * The scheduler would migrate a promoted instance without waiting for its demotion. Pacemaker supports no such migration either.
- * (spec/cluster/migration.mu:206)
  */
 export function withoutPromotableMigrations(cib: Cib): Cib {
   const names = migratable(cib)
@@ -443,7 +420,6 @@ export function withoutPromotableMigrations(cib: Cib): Cib {
   return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
 }
 
-/** spec/cluster/migration.mu:215 */
 export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
   return entry.sort === 'Clone' &&
     concat(entry.meta, cib.resourceDefaults).items.some(b => boolValue(b.values, 'promotable', false))
@@ -451,7 +427,7 @@ export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
 
 /**
  * A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
- * in doubt therefore count as stops. (spec/cluster/migration.mu:220)
+ * in doubt therefore count as stops.
  */
 export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
@@ -493,7 +469,6 @@ export function withReprobesAsStops(cib: Cib): Cib {
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:243)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
@@ -524,7 +499,6 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:259 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -537,7 +511,6 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:267 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
   if (o !== null) return o.task === taskMigrateTo || o.task === taskMigrateFrom && showsFailure(o)
@@ -546,7 +519,6 @@ export function endsInMigration(history: History): boolean {
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:273)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -569,7 +541,6 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:289)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
@@ -581,10 +552,7 @@ export function deadlockedMigrations(transition: Transition): SortedSet<string> 
   )
 }
 
-/**
- * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:299)
- */
+/** Runs the scheduler. A resource whose migration could never begin moves by stop and start instead. */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = $delegated('cluster/steps.runScheduler', runScheduler, cib)
   const barred = deadlockedMigrations(transition)
@@ -593,7 +561,6 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
     : $delegated('cluster/steps.runScheduler', runScheduler, withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:305 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -608,7 +575,7 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:319) */
+/** The route of each `migrate_to` and `migrate_from` step. */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), taskMigrateTo, taskMigrateFrom)).map(
@@ -617,7 +584,6 @@ export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap
   )
 }
 
-/** spec/cluster/migration.mu:325 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
     source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '327:13').name,
@@ -627,7 +593,6 @@ export function routeOf(work: Work_, r: number): Route {
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:332)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const source = first(

@@ -37,6 +37,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
 
@@ -58,13 +59,12 @@ const { valueAt } = partialOps(file)
 
 /**
  * The nodelist of one corosync.conf. `version` is `totem.config_version`. `ids` is empty if the file has no nodelist.
- * (spec/cluster/nodelist.mu:16)
  */
 export type Listing = Rec & { readonly dynamic: boolean; readonly version: number; readonly ids: SortedSet<NodeId> }
 
 /**
  * A member's multicast report. `delisted` holds the nodes that a reload has removed from its list since its daemon started. `entry` is
- * the member's own node entry for the CIB. (spec/cluster/nodelist.mu:20)
+ * the member's own node entry for the CIB.
  */
 export type Snapshot = Rec & {
   readonly ring: Ring
@@ -76,7 +76,6 @@ export type Snapshot = Rec & {
 /**
  * The CIB's view of the nodes. `names` maps their ids to their names. `gone` holds the absent nodes that are known to run no
  * resources. `active` holds the nodes that were seen and may run some, even unmanaged ones. `started`: the startup wait is over.
- * (spec/cluster/nodelist.mu:24)
  */
 export type Roster = Rec & {
   readonly quorate: boolean
@@ -90,20 +89,15 @@ export type Roster = Rec & {
  * The reason why a node cannot be added to the CIB or removed from it yet. `Mismatch`: the members' files disagree about it.
  * `Unlisted`, `NameTaken`: it has joined, but is not listed or has another node's name. `StillOnline`, `Unclean`: it is delisted, but is
  * a member or may run resources. `NotDynamic`: it is a member that has not reported a file with `dynamic: 1`.
- * (spec/cluster/nodelist.mu:29)
  */
 export type Obstacle = 'Mismatch' | 'Unlisted' | 'NameTaken' | 'StillOnline' | 'Unclean' | 'NotDynamic'
 
-/** From the runtime: corosync.conf was reloaded. (spec/cluster/nodelist.mu:32) */
+/** From the runtime: corosync.conf was reloaded. */
 export type Relisted = Rec & { readonly kind: 'Relisted'; readonly listing: Listing; readonly succeeded: boolean }
 
-/**
- * Multicasts a snapshot in the ring's total order. `NodelistShared` delivers it.
- * (spec/cluster/nodelist.mu:34)
- */
+/** Multicasts a snapshot in the ring's total order. `NodelistShared` delivers it. */
 export type ShareNodelist = Rec & { readonly kind: 'ShareNodelist'; readonly snapshot: Snapshot }
 
-/** spec/cluster/nodelist.mu:35 */
 export type NodelistShared = Rec & {
   readonly kind: 'NodelistShared'
   readonly snapshot: Snapshot
@@ -112,21 +106,19 @@ export type NodelistShared = Rec & {
 
 /**
  * From the controller, after each event that may have changed the roster. `AmendNodes` asks replication to add and remove nodes.
- * (spec/cluster/nodelist.mu:37)
  */
 export type RosterIs = Rec & { readonly kind: 'RosterIs'; readonly roster: Roster }
 
-/** spec/cluster/nodelist.mu:38 */
 export type Amend = Rec & {
   readonly kind: 'Amend'
   readonly added: SortedMap<NodeId, NodeEntry>
   readonly removed: SortedSet<NodeId>
 }
 
-/** To the runtime: exchange datagrams with these nodes from now on. (spec/cluster/nodelist.mu:40) */
+/** To the runtime: exchange datagrams with these nodes from now on. */
 export type PeersAre = Rec & { readonly kind: 'PeersAre'; readonly peers: SortedSet<NodeId> }
 
-/** Reports an obstacle to the operator, once each time that it arises. (spec/cluster/nodelist.mu:42) */
+/** Reports an obstacle to the operator, once each time that it arises. */
 export type Deferred = Rec & { readonly kind: 'Deferred'; readonly node: NodeId; readonly obstacle: Obstacle }
 
 export const ListingShape: RecordShape = {
@@ -302,7 +294,6 @@ function react(name: string): Reaction<NodelistWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/nodelist.mu:63 */
 function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   const { state } = x
   state.installed = x.wrote(11, ring)
@@ -312,7 +303,6 @@ function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   updatePeers(x)
 }
 
-/** spec/cluster/nodelist.mu:70 */
 function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
   const { state } = x
   if (!x.asked(15, same(ring, state.installed))) return x.refuse(15) // the input is from an earlier ring
@@ -321,7 +311,6 @@ function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
   }
 }
 
-/** spec/cluster/nodelist.mu:75 */
 function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): void {
   const { state } = x
   if (!x.asked(17, succeeded)) return x.refuse(17) // the reload failed, so the previous nodelist still applies
@@ -337,7 +326,6 @@ function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): voi
   share(x)
 }
 
-/** spec/cluster/nodelist.mu:100 */
 function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistShared): void {
   const { state } = x
   if (!x.asked(22, same(snapshot.ring, state.installed))) return x.refuse(22) // the input is from an earlier ring
@@ -345,7 +333,6 @@ function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistSh
   decide(x)
 }
 
-/** spec/cluster/nodelist.mu:105 */
 function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
   const { state } = x
   if (!x.asked(24, !same(state.roster, now))) return x.refuse(24) // the value is unchanged
@@ -353,7 +340,6 @@ function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
   decide(x)
 }
 
-/** spec/cluster/nodelist.mu:86 */
 function share(x: NodelistWork): void {
   const { config, state } = x
   x.emit(ShareNodelist$({
@@ -369,7 +355,6 @@ function share(x: NodelistWork): void {
 
 /**
  * Updates the transport's peers (`reached`). A delisted member stays one until it leaves, because cutting it off would get it fenced.
- * (spec/cluster/nodelist.mu:91)
  */
 function updatePeers(x: NodelistWork): void {
   const { state } = x
@@ -380,7 +365,6 @@ function updatePeers(x: NodelistWork): void {
   x.emit(PeersAre$({ kind: 'PeersAre', peers }))
 }
 
-/** spec/cluster/nodelist.mu:111 */
 function decide(x: NodelistWork): void {
   const { state } = x
   if (!x.asked(2, state.roster !== null)) return // a CIB changes with quorum only
@@ -399,7 +383,6 @@ function decide(x: NodelistWork): void {
   } else {}
 }
 
-/** spec/cluster/nodelist.mu:117 */
 function amend(x: NodelistWork, cib: Roster): void {
   const { state } = x
   const known = keysOf(cib.names)
@@ -430,14 +413,13 @@ function amend(x: NodelistWork, cib: Roster): void {
   }
 }
 
-/** Forgets the delistings of the nodes that are no longer in the CIB. (spec/cluster/nodelist.mu:153) */
+/** Forgets the delistings of the nodes that are no longer in the CIB. */
 function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
   const { self, state } = x
   state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '154:29').delisted, kept)))
   state.snapshots = x.wrote(8, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
 }
 
-/** spec/cluster/nodelist.mu:158 */
 function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
   const { state } = x
   for (const [node, obstacle] of pairs(now)) {
@@ -448,10 +430,7 @@ function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
   state.obstacles = x.wrote(10, now)
 }
 
-/**
- * The nodelists of the files with the highest version. Older files are ignored.
- * (spec/cluster/nodelist.mu:134)
- */
+/** The nodelists of the files with the highest version. Older files are ignored. */
 function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   return setOf<SortedSet<NodeId>>(
     state.snapshots.values.filter(s => !state.snapshots.values.some(o => o.listing.version > s.listing.version)).map(
@@ -460,19 +439,17 @@ function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   )
 }
 
-/** Where there is no nodelist, every node counts as listed. (spec/cluster/nodelist.mu:137) */
+/** Where there is no nodelist, every node counts as listed. */
 function listedByAll(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) === 0 || has(ids, node))
 }
 
-/** spec/cluster/nodelist.mu:138 */
 function listedByNone(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) !== 0 && !has(ids, node))
 }
 
 /**
  * The nodes to add. Only members of this ring qualify, so a join from before a node's removal does not bring it back.
- * (spec/cluster/nodelist.mu:141)
  */
 function newcomers(x: NodelistReading, names: SortedMap<NodeId, string>): SortedMap<NodeId, NodeEntry> {
   const { state } = x
@@ -552,7 +529,6 @@ const rules: Rules<NodelistConfig, NodelistState> = {
   draft: (before, write) => produce<NodelistState, Open<NodelistState>>(before, write),
 }
 
-/** spec/cluster/nodelist.mu:44 */
 export const Nodelist: Machine<NodelistConfig, NodelistState, {
   hears: Regular | SyncDone | Relisted | NodelistShared | RosterIs,
   emits: ShareNodelist | PeersAre | Amend | Deferred,
@@ -561,7 +537,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '4476e28c6e33a808d4439008194e2731fa5fc81a4140dfdfdab7e46a0f1ba62f',
+  hash: $hashes['cluster/nodelist.Nodelist'],
   config: settings.fields,
   phases: [],
   state: rules.state,

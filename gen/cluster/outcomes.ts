@@ -81,7 +81,6 @@ const { div, int, itemAt, max, range, replaceAt, round, sum } = partialOps(file)
  * `expect` prepares the target of a migration (see `cluster/migration`).
  * `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
  * milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
- * (spec/cluster/outcomes.mu:30)
  */
 export type Job = Rec & {
   readonly name: string
@@ -96,12 +95,12 @@ export type Job = Rec & {
   readonly notifies: Key | null
 }
 
-/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:44) */
+/** A resource, or one instance of a unique clone. */
 export type Instance = Rec & { readonly name: string; readonly number: number | null }
 
 /**
  * The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
- * failure. (spec/cluster/outcomes.mu:48)
+ * failure.
  */
 export type Ending = Rec & {
   readonly status: number
@@ -112,7 +111,7 @@ export type Ending = Rec & {
 
 /**
  * One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
- * memory. (spec/cluster/outcomes.mu:52)
+ * memory.
  */
 export type Own = Rec & {
   readonly transient: List<Block>
@@ -236,7 +235,6 @@ export const comparisons: List<Change> = List.of<Change>('Same', 'Restarting', '
 
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/cluster/outcomes.mu:55 */
 export function nodeHistoryOf(node: NodeEntry): Own {
   return Own$({
     transient: node.transient,
@@ -245,17 +243,15 @@ export function nodeHistoryOf(node: NodeEntry): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:65 */
 export function sameResource(one: Job, other: Job): boolean {
   return one.name === other.name && one.number === other.number
 }
 
-/** spec/cluster/outcomes.mu:67 */
 export function isProbe(job: Job): boolean {
   return job.task === taskMonitor && job.interval === 0
 }
 
-/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:70) */
+/** Whether the CIB has the job's resource, with the same agent. */
 export function isConfigured(job: Job, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === job.name && r.class === job.class && r.provider === job.provider && r.type === job.type
@@ -264,7 +260,7 @@ export function isConfigured(job: Job, cib: Cib): boolean {
 
 /**
  * Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
- * counts as its healthy form. (spec/cluster/outcomes.mu:76)
+ * counts as its healthy form.
  */
 export function failed(job: Job, ending: Ending): boolean {
   return isFailure(job.task, job.interval, job.expected, ending.status, ending.code)
@@ -272,36 +268,31 @@ export function failed(job: Job, ending: Ending): boolean {
 
 /**
  * The comparison with the parameters of the last failure, rather than with those of the start. Its expected exit code marks it.
- * (spec/cluster/outcomes.mu:83)
  */
 export function failureComparisonFor(h: History): Job {
   return alter(jobFor(h, taskCompare, 0), { expected: exitError })
 }
 
-/** spec/cluster/outcomes.mu:84 */
 export function comparesFailure(job: Job): boolean {
   return job.task === taskCompare && job.expected === exitError
 }
 
-/** spec/cluster/outcomes.mu:85 */
 export function awaitsComparison(o: Outcome): boolean {
   return o.latest && o.parameters === 'Unrecorded'
 }
 
 /**
  * A probe that tries the configured parameters, and those of the start only if the former do not find the resource. Its expected exit
- * code marks it. (spec/cluster/outcomes.mu:89)
+ * code marks it.
  */
 export function adoptingProbeFor(h: History, timeout: number): Job {
   return alter(jobFor(h, taskMonitor, timeout), { expected: exitOk })
 }
 
-/** spec/cluster/outcomes.mu:90 */
 export function isAdoptingProbe(job: Job): boolean {
   return isProbe(job) && job.expected === exitOk
 }
 
-/** spec/cluster/outcomes.mu:92 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
@@ -318,23 +309,17 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
   })
 }
 
-/**
- * Whether an entry is the pending one of this operation, or the latest result of this monitor.
- * (spec/cluster/outcomes.mu:108)
- */
+/** Whether an entry is the pending one of this operation, or the latest result of this monitor. */
 export function tracks(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval && (o.status === statusPending || isMonitorEntry(o))
 }
 
-/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:112) */
+/** Sorts histories that were read from a file. */
 export function sorted(own: Own): Own {
   return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
 }
 
-/**
- * The index after the last history whose name is at most `name`, by binary search.
- * (spec/cluster/outcomes.mu:115)
- */
+/** The index after the last history whose name is at most `name`, by binary search. */
 export function upperBoundOf(histories: List<History>, name2: string): number {
   let low: number = 0
   let high: number = size(histories)
@@ -350,10 +335,7 @@ export function upperBoundOf(histories: List<History>, name2: string): number {
   return low
 }
 
-/**
- * The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
- * (spec/cluster/outcomes.mu:126)
- */
+/** The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name. */
 export function historyIndexOf(histories: List<History>, job: Job, behind: number): number {
   let at2: number = int(behind - 1, '127:12')
   const limit = behind
@@ -367,7 +349,7 @@ export function historyIndexOf(histories: List<History>, job: Job, behind: numbe
   return -1
 }
 
-/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:136) */
+/** The job's history, which is empty if there is none. */
 export function historyOf(own: Own, job: Job): History {
   const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
   return at2 < 0
@@ -384,15 +366,11 @@ export function historyOf(own: Own, job: Job): History {
     : itemAt(own.histories, at2, '148:10')
 }
 
-/** spec/cluster/outcomes.mu:150 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   return historyOf(own, job).outcomes
 }
 
-/**
- * Replaces the job's history. Among the instances of a resource, the most recently written comes last.
- * (spec/cluster/outcomes.mu:153)
- */
+/** Replaces the job's history. Among the instances of a resource, the most recently written comes last. */
 export function withHistory(own: Own, job: Job, now: History): Own {
   let histories: List<History> = own.histories
   const behind = upperBoundOf(histories, job.name)
@@ -409,30 +387,26 @@ export function withHistory(own: Own, job: Job, now: History): Own {
   return alter(own, { histories })
 }
 
-/** spec/cluster/outcomes.mu:164 */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   return withHistory(own, job, alter(historyOf(own, job), { outcomes }))
 }
 
-/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:168) */
+/** From now on the history is about the agent and parameters of this job. */
 export function asDefinedBy(history: History, job: Job): History {
   return alter(history, { class: job.class, provider: job.provider, type: job.type, changedSinceStart: null })
 }
 
-/**
- * Each action cancels the recurring monitors of its resource, in the history and in the executor alike.
- * (spec/cluster/outcomes.mu:174)
- */
+/** Each action cancels the recurring monitors of its resource, in the history and in the executor alike. */
 export function cancelsMonitors(job: Job): boolean {
   return job.interval === 0 && isAction(job.task)
 }
 
-/** Whether an operation appears in the history at all. (spec/cluster/outcomes.mu:177) */
+/** Whether an operation appears in the history at all. */
 export function isRecorded(job: Job): boolean {
   return !among<string>(job.task, taskNotify, taskExpect)
 }
 
-/** Records an operation as pending. (spec/cluster/outcomes.mu:180) */
+/** Records an operation as pending. */
 export function withPendingOperation(own: Own, job: Job): Own {
   if (!isRecorded(job)) {
     return own
@@ -456,7 +430,7 @@ export function withPendingOperation(own: Own, job: Job): Own {
 
 /**
  * Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
- * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:201)
+ * way therefore counts as one failure, and its recovery is reported.
  */
 export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
   return outcomesOf(own, job).items.some(
@@ -468,7 +442,6 @@ export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
 /**
  * Whether a result is the first failure of this monitor since the last action. It counts even if the monitor has been cancelled for a stop
  * or demotion, because the monitor may have caused that action itself, by deleting a promotion score just before it exits.
- * (spec/cluster/outcomes.mu:208)
  */
 export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
   const all = outcomesOf(own, job)
@@ -491,7 +464,7 @@ export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
 
 /**
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
- * does. (spec/cluster/outcomes.mu:219)
+ * does.
  */
 export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   let history: History = historyOf(own, job)
@@ -550,10 +523,7 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
     : now
 }
 
-/**
- * Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
- * (spec/cluster/outcomes.mu:261)
- */
+/** Makes a result the last action. An active resource keeps its agent and parameters until it has stopped. */
 export function recordAction(history: History, job: Job, result: Outcome): History {
   let history2: History = history
   const forgetsFailure = job.task === taskDemote && hasRecovered(history2.outcomes)
@@ -576,7 +546,6 @@ export function recordAction(history: History, job: Job, result: Outcome): Histo
 /**
  * Whether an action has succeeded since the last failure. A demotion replaces that action, but the scheduler does not take it for a
  * recovery. The record of the failure must therefore go with the action, or the instance would be restarted. The fail count stays.
- * (spec/cluster/outcomes.mu:281)
  */
 export function hasRecovered(entries: List<Outcome>): boolean {
   const o = last(
@@ -589,7 +558,6 @@ export function hasRecovered(entries: List<Outcome>): boolean {
 /**
  * A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
  * its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:290)
  */
 export function completing(begun: Outcome | null, result: Outcome): Outcome {
   if (begun === null) return result
@@ -603,7 +571,7 @@ export function completing(begun: Outcome | null, result: Outcome): Outcome {
 
 /**
  * Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
- * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:303)
+ * parameters, so the history is dropped, and the scheduler probes again.
  */
 export function provesNothing(history: History, result: Outcome): boolean {
   return history.changedSinceStart !== null &&
@@ -615,7 +583,6 @@ export function provesNothing(history: History, result: Outcome): boolean {
 
 /**
  * Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
- * (spec/cluster/outcomes.mu:313)
  */
 export function withParametersSettled(history: History, result: Outcome): History {
   let history2: History = history
@@ -629,10 +596,7 @@ export function withParametersSettled(history: History, result: Outcome): Histor
   return history2
 }
 
-/**
- * Applies the comparison of the last failure, unless the definition has changed again meanwhile.
- * (spec/cluster/outcomes.mu:323)
- */
+/** Applies the comparison of the last failure, unless the definition has changed again meanwhile. */
 export function withFailureCompared(history: History, result: Outcome): History {
   if (result.parameters !== 'Same') {
     return history
@@ -647,7 +611,6 @@ export function withFailureCompared(history: History, result: Outcome): History 
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:332)
  */
 export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '333:16')
@@ -667,12 +630,11 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:347 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:351) */
+/** Clears a resource's fail counts and its record of the last failure. */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -682,7 +644,6 @@ export function withFailuresCleared(own: Own, name2: string): Own {
 
 /**
  * A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
- * (spec/cluster/outcomes.mu:357)
  */
 export function withoutFailures(h: History): History {
   return alter(h, {
@@ -698,7 +659,6 @@ export function withoutFailures(h: History): History {
 
 /**
  * Records that the definitions of these resources have changed. Those that may be active have to be compared again.
- * (spec/cluster/outcomes.mu:368)
  */
 export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -723,10 +683,7 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
   })
 }
 
-/**
- * Deletes a resource's history and fail counts, so that the scheduler probes it again.
- * (spec/cluster/outcomes.mu:386)
- */
+/** Deletes a resource's history and fail counts, so that the scheduler probes it again. */
 export function withoutHistory(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -734,27 +691,22 @@ export function withoutHistory(own: Own, name2: string): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:392 */
 export function hasConfiguredAgent(h: History, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
   )
 }
 
-/**
- * Whether the resource may be active with an agent or parameters that the CIB no longer has.
- * (spec/cluster/outcomes.mu:396)
- */
+/** Whether the resource may be active with an agent or parameters that the CIB no longer has. */
 export function isObsolete(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && (h.changedSinceStart !== null || !hasConfiguredAgent(h, cib))
 }
 
-/** Whether a reload would bring the resource up to date. (spec/cluster/outcomes.mu:400) */
+/** Whether a reload would bring the resource up to date. */
 export function awaitsReload(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && h.changedSinceStart === 'Reloadable' && hasConfiguredAgent(h, cib)
 }
 
-/** spec/cluster/outcomes.mu:402 */
 export function withReloadDue(own: Own, job: Job): Own {
   return withHistory(own, job, alter(historyOf(own, job), { changedSinceStart: 'Reloadable' }))
 }
@@ -762,7 +714,6 @@ export function withReloadDue(own: Own, job: Job): Own {
 /**
  * Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
  * otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
- * (spec/cluster/outcomes.mu:407)
  */
 export function withoutMonitor(own: Own, job: Job): Own {
   const all = outcomesOf(own, job)
@@ -792,12 +743,11 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** spec/cluster/outcomes.mu:425 */
 export function isOfMonitor(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:428) */
+/** Sets a transient attribute, or removes it with `None`. */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -810,15 +760,12 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
   })
 }
 
-/**
- * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:439)
- */
+/** Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts. */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:452) */
+/** Whether an online node has a pending operation. */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 &&
@@ -826,7 +773,7 @@ export function busy(node: NodeEntry): boolean {
   return false
 }
 
-/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:458) */
+/** An operation of the agent that a history names, outside any transition. */
 export function jobFor(h: History, task: string, timeout: number): Job {
   return Job$({
     name: h.name,

@@ -18,7 +18,7 @@ import type { Block } from '../policy/values.ts'
 
 /**
  * A member's knowledge of an absent node, as of the ring with sequence number `seq`. `active` holds the resources that may be active
- * there; even a clean shutdown leaves unmanaged resources running. (spec/cluster/peers.mu:12)
+ * there; even a clean shutdown leaves unmanaged resources running.
  */
 export type Absence = Rec & { readonly seq: number; readonly clean: boolean; readonly active: List<History> }
 
@@ -36,26 +36,23 @@ export const AbsenceShape: RecordShape = {
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const Peer$ = maker<Peer>('member', 'online', 'join', 'expected', 'histories')
 
-/** The histories of the resources that may be active. (spec/cluster/peers.mu:15) */
+/** The histories of the resources that may be active. */
 export function activeIn(own: Own): List<History> {
   return new List<History>(own.histories.items.filter(h => mayRun(h.outcomes)))
 }
 
-/** spec/cluster/peers.mu:17 */
 export function isClean(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.expected === 'down'
   return false
 }
 
-/** spec/cluster/peers.mu:22 */
 export function isOnline(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0
   return false
 }
 
-/** spec/cluster/peers.mu:27 */
 export function absenceOf(node: NodeEntry, seq: number): Absence {
   return Absence$({ seq, clean: isClean(node), active: activeIn(nodeHistoryOf(node)) })
 }
@@ -65,7 +62,7 @@ export function absenceOf(node: NodeEntry, seq: number): Absence {
  * ring on which any member has `seen` it. Without an entry it has no state, and startup fencing applies.
  *
  * Among entries of the same ring, a clean one wins. Among clean entries the one with the fewest active resources wins, and among
- * unclean entries the one with the most. (spec/cluster/peers.mu:35)
+ * unclean entries the one with the most.
  */
 export function fromAbsences(node: NodeEntry, absences: List<Absence>, seen: number): NodeEntry {
   const a = last(
@@ -77,7 +74,6 @@ export function fromAbsences(node: NodeEntry, absences: List<Absence>, seen: num
   return asOffline(node, a.clean && a.seq >= seen, a.active)
 }
 
-/** spec/cluster/peers.mu:46 */
 export function asOffline(node: NodeEntry, clean: boolean, active: List<History>): NodeEntry {
   return alter(node, {
     transient: List.of<Block>(),
@@ -86,30 +82,26 @@ export function asOffline(node: NodeEntry, clean: boolean, active: List<History>
   })
 }
 
-/**
- * Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
- * (spec/cluster/peers.mu:62)
- */
+/** Marks a node as lost. It keeps its history, and is unclean unless it had shut down. */
 export function asLost(node: NodeEntry): NodeEntry {
   return alter(node, {
     peer: given(node.peer, it => it !== null ? alter(it, { member: 0, online: 0, join: 'down' }) : null),
   })
 }
 
-/** Marks a node as fenced. (spec/cluster/peers.mu:71) */
+/** Marks a node as fenced. */
 export function asFenced(node: NodeEntry): NodeEntry {
   return asOffline(node, true, List.of<History>())
 }
 
 /**
  * Marks a node as shut down. If it left a resource running, the scheduler fences it once that resource is managed again.
- * (spec/cluster/peers.mu:73)
  */
 export function asShutDown(node: NodeEntry): NodeEntry {
   return asOffline(node, true, activeIn(nodeHistoryOf(node)))
 }
 
-/** Marks a node as online, with the history that it reported. (spec/cluster/peers.mu:76) */
+/** Marks a node as online, with the history that it reported. */
 export function asOnline(node: NodeEntry, own: Own): NodeEntry {
   return alter(node, {
     transient: own.transient,
@@ -118,10 +110,7 @@ export function asOnline(node: NodeEntry, own: Own): NodeEntry {
   })
 }
 
-/**
- * Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
- * (spec/cluster/peers.mu:86)
- */
+/** Replaces the history of an online node. Results that arrive after a node was fenced are ignored. */
 export function withNodeHistory(node: NodeEntry, own: Own): NodeEntry {
   const p = node.peer
   if (p !== null) {

@@ -122,7 +122,7 @@ const { itemAt, replaceAt } = partialOps(file)
  * - `urgent`: a ticket is lost while actions are in flight, or while the cluster is `startingUp` and waits for its nodes.
  * - `hasLeftovers`: a member has yet to probe a resource that its previous daemon may have left active.
  *
- * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:44)
+ * The other fields are the controller's variables of the same names.
  */
 export type PlanInput = Rec & {
   readonly cluster: Cluster
@@ -148,7 +148,7 @@ export type PlanInput = Rec & {
  * - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
  * - `bypassesFencing`: the steps are those of `cluster/planner/dead-man`, whose graph says nothing about unclean nodes.
  * - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
- * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:82)
+ * - `doubted`, `locks`: the new values of these inputs.
  */
 export type TransitionPlan = Rec & {
   readonly steps: SortedMap<number, Step>
@@ -250,7 +250,7 @@ const TransitionPlan$ = maker<TransitionPlan>(
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const Passes$ = maker<Deed>('kind')
 
-/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:63) */
+/** The input for a cluster in which nothing is in flight or in doubt. */
 export function idleInput(cib: Cib): PlanInput {
   return PlanInput$({
     cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
@@ -271,7 +271,6 @@ export function idleInput(cib: Cib): PlanInput {
   })
 }
 
-/** spec/cluster/planner.mu:96 */
 export function planTransition(input2: PlanInput): TransitionPlan {
   const plan = regularPlan(input2)
   const isStuck = input2.protocol >= deadManProtocol &&
@@ -279,7 +278,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
   return isStuck ? stoppingUnfenced(plan, input2) : plan
 }
 
-/** Replaces a plan by the stops for a lost ticket, if any can begin. (spec/cluster/planner.mu:104) */
+/** Replaces a plan by the stops for a lost ticket, if any can begin. */
 export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): TransitionPlan {
   const cib = withoutFencing(schedulerInput(regular.cluster.cib, alter(input2, { urgent: true })))
   const transition = scheduleWithoutDeadlock(assumingActive(cib))
@@ -311,7 +310,6 @@ export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): Tr
   })
 }
 
-/** spec/cluster/planner.mu:128 */
 export function regularPlan(input2: PlanInput): TransitionPlan {
   const cluster = withLocks(input2.cluster, input2.locks)
   const cib = schedulerInput(cluster.cib, input2)
@@ -412,7 +410,6 @@ export function regularPlan(input2: PlanInput): TransitionPlan {
 
 /**
  * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
- * (spec/cluster/planner.mu:188)
  */
 export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
   if (size(input2.doubted) === 0) {
@@ -428,12 +425,10 @@ export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string>
   return union(configured, intersect(input2.doubted, keysOf(input2.memory.unverified)))
 }
 
-/** spec/cluster/planner.mu:196 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:200 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
@@ -463,7 +458,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:228) */
+/** The fail counts to clear before anything else. */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -472,20 +467,14 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
   return size(planned) === 0 && input2.protocol >= gateProtocol ? overdueClearings(work) : planned
 }
 
-/**
- * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:235)
- */
+/** A probe may find a promoted instance, or a resource with the opposite ticket constraint. */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
   steps2 = afterOpposites(promotingAfterProbes(steps2), cib, protocol >= gateProtocol)
   return steps2
 }
 
-/**
- * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:240)
- */
+/** Removes the steps that have to wait for an event, and the orderings that would never be met. */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -515,7 +504,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:260) */
+/** Removes the steps that the answer of a probe may make wrong. */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -538,13 +527,11 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:276 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:279 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -567,10 +554,7 @@ export function secureMigrations(
   return steps2
 }
 
-/**
- * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:301)
- */
+/** Planning until the graph is empty would never end: for some configurations, each graph restarts a resource. */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
   const steps = plan.steps
@@ -600,7 +584,6 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:322 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

@@ -30,7 +30,7 @@ const Passes$ = maker<Deed>('kind')
  * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
  * is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
  * Probes that follow an unfencing are waited for only if one is `likelyActive`, and while `unfencingWorks`, since it may fail for ever.
- * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:20)
+ * `promotingAfterProbes` still covers them.
  */
 export function probesFirst(
   steps: SortedMap<number, Step>,
@@ -67,7 +67,6 @@ export function probesFirst(
 /**
  * Skips the probes whose answer is in the history. If the scheduler matches the members of a cloned group on one node to different
  * instances, it asks for such a probe in every graph, and the rest of the graph would never run.
- * (spec/cluster/probes-first.mu:37)
  */
 export function withoutAnsweredProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return mapValues(
@@ -82,14 +81,12 @@ export function withoutAnsweredProbes(steps: SortedMap<number, Step>, cib: Cib):
   )
 }
 
-/** spec/cluster/probes-first.mu:45 */
 export function isAnswered(probe: Job, host: number, cib: Cib): boolean {
   return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, host, '46:40')), probe).items.some(
     o => isActionEntry(o) && o.task === taskMonitor && o.status === statusDone && !showsFailure(o)
   )
 }
 
-/** spec/cluster/probes-first.mu:49 */
 export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet<number> {
   const names = withoutTicket(cib)
   return setOf<number>(
@@ -99,7 +96,6 @@ export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet
   )
 }
 
-/** spec/cluster/probes-first.mu:54 */
 export function onlyStarts(steps: SortedMap<number, Step>): boolean {
   return steps.values.every(s => among<string>(taskOf(s), '', taskMonitor, taskStart))
 }

@@ -38,7 +38,7 @@ const { int } = partialOps(file)
  * - `followers`: for each step, the steps that wait for it.
  * - `flying`: the operations in flight, with the ids of their steps.
  * - `load`: for each host, how many of those count towards its window, the controller's limit on probes and starts in flight per node.
- * - `fences`, `releases`: the fencing steps and the shutdown steps. (spec/cluster/progress.mu:14)
+ * - `fences`, `releases`: the fencing steps and the shutdown steps.
  */
 export type StepIndex = Rec & {
   readonly followers: SortedMap<number, SortedSet<number>>
@@ -71,7 +71,6 @@ export const noSteps: StepIndex = StepIndex$({
   releases: emptySet<number>(),
 })
 
-/** spec/cluster/progress.mu:23 */
 export function indexOf(steps: SortedMap<number, Step>): StepIndex {
   let followers: SortedMap<number, List<number>> = emptyMap<number, List<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -98,7 +97,6 @@ export function indexOf(steps: SortedMap<number, Step>): StepIndex {
 
 /**
  * The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
- * (spec/cluster/progress.mu:44)
  */
 export function windowOf(command: Deed): number | null {
   if (command.kind === 'Runs') {
@@ -112,7 +110,6 @@ export function windowOf(command: Deed): number | null {
   }
 }
 
-/** spec/cluster/progress.mu:49 */
 export function withLoadChanged(
   load: SortedMap<number, number>,
   command: Deed,
@@ -126,7 +123,7 @@ export function withLoadChanged(
   return now === 0 ? dropKeys(load, setOf<number>([host])) : merge(load, mapOf<number, number>([[host, now]]))
 }
 
-/** The index after a step has begun. (spec/cluster/progress.mu:57) */
+/** The index after a step has begun. */
 export function withBegun(index: StepIndex, id: number, command: Deed): StepIndex {
   let index2: StepIndex = index
   if (command.kind === 'Runs') {
@@ -142,7 +139,7 @@ export function withBegun(index: StepIndex, id: number, command: Deed): StepInde
   return index2
 }
 
-/** The index after a step has finished. (spec/cluster/progress.mu:65) */
+/** The index after a step has finished. */
 export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex {
   const command = step.deed
   const others = without(get(index.flying, command) ?? emptySet<number>(), setOf<number>([id]))

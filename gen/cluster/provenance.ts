@@ -30,7 +30,7 @@ import { List, type Rec, type SortedMap, type SortedSet, setOf } from '../../src
 
 /**
  * `name` is `totem.cluster_name`. The other fields are digests: of the ring's keys, of the nodelist, and of the names of the resources
- * in the first CIB. That last one is empty if there are none. (spec/cluster/provenance.mu:13)
+ * in the first CIB. That last one is empty if there are none.
  */
 export type Home = Rec & {
   readonly name: string
@@ -42,19 +42,17 @@ export type Home = Rec & {
 /**
  * How a folder's home compares with the node's present files. `NoHome`: it has none, being new or of an earlier release.
  * `OtherNodes`: only the nodelist differs. `Moved`: the name or the key does. `FarMoved`: so does another of these three.
- * (spec/cluster/provenance.mu:17)
  */
 export type Fit = 'AtHome' | 'NoHome' | 'OtherNodes' | 'Moved' | 'FarMoved'
 
 /**
  * `NoCib`: the node has only its first CIB. `LostCib`: likewise, but it once had another. `FirstCibUsed`: a quorate ring has used a
- * first CIB. `ChangedCib`: the CIB has been changed since. (spec/cluster/provenance.mu:21)
+ * first CIB. `ChangedCib`: the CIB has been changed since.
  */
 export type Holding = 'NoCib' | 'LostCib' | 'FirstCibUsed' | 'ChangedCib'
 
 /**
  * A member's account of its folder. `cluster` is empty if the CIB is too old to have an identity. `nodes` are the ring nodes of that CIB.
- * (spec/cluster/provenance.mu:24)
  */
 export type Provenance = Rec & {
   readonly cluster: string
@@ -115,35 +113,29 @@ export const ProvenanceShape: RecordShape = {
 const Fit$Moved$FarMoved = setOf<Fit>(['Moved', 'FarMoved'])
 const Holding$FirstCibUsed$ChangedCib = setOf<Holding>(['FirstCibUsed', 'ChangedCib'])
 
-/**
- * `named` is the CIB's property `cluster-name`, which is the only evidence in a folder without a home.
- * (spec/cluster/provenance.mu:27)
- */
+/** `named` is the CIB's property `cluster-name`, which is the only evidence in a folder without a home. */
 export function fitOf(recorded: Home | null, now: Home, named: string): Fit {
   if (recorded === null) return named === '' || now.name === '' || named === now.name ? 'NoHome' : 'Moved'
   return fitAfter(recorded.name !== now.name, !meets(recorded.keys, now.keys), recorded.nodes !== now.nodes)
 }
 
-/** spec/cluster/provenance.mu:32 */
 export function fitAfter(renamed: boolean, rekeyed: boolean, relisted: boolean): Fit {
   return !renamed && !rekeyed
     ? relisted ? 'OtherNodes' : 'AtHome'
     : relisted || renamed && rekeyed ? 'FarMoved' : 'Moved'
 }
 
-/** spec/cluster/provenance.mu:37 */
 export function hasMoved(one: Provenance): boolean {
   return among<Fit>(one.fit, 'Moved', 'FarMoved')
 }
 
-/** spec/cluster/provenance.mu:38 */
 export function hasCib(one: Provenance): boolean {
   return among<Holding>(one.holding, 'FirstCibUsed', 'ChangedCib')
 }
 
 /**
  * Whether `one` has nothing to defend against `other`. Nodes that have lost their disks may have started again from the first CIB,
- * and then take the CIB of a node that still has it. (spec/cluster/provenance.mu:42)
+ * and then take the CIB of a node that still has it.
  */
 export function yields(one: Provenance, other: Provenance): boolean {
   return one.cluster === '' || one.holding !== 'ChangedCib' && one.fit === 'NoHome'
@@ -151,19 +143,17 @@ export function yields(one: Provenance, other: Provenance): boolean {
     : one.holding !== 'ChangedCib' && other.fit === 'AtHome' && among<string>(one.firstCib, '', other.firstCib)
 }
 
-/** spec/cluster/provenance.mu:46 */
 export function related(a: Provenance, b: Provenance): boolean {
   return a.cluster === b.cluster || yields(a, b) || yields(b, a)
 }
 
-/** spec/cluster/provenance.mu:47 */
 export function allRelated(folders: SortedMap<NodeId, Provenance>): boolean {
   return valuesOf(folders).items.every(a => valuesOf(folders).items.every(b => related(a, b)))
 }
 
 /**
  * The members whose revisions are compared, or none if the ring must wait. `established` are the members of a running cluster, and
- * `listed` is the number of nodes in the nodelist. (spec/cluster/provenance.mu:51)
+ * `listed` is the number of nodes in the nodelist.
  */
 export function rightful(
   folders: SortedMap<NodeId, Provenance>,
@@ -200,7 +190,6 @@ export function rightful(
 /**
  * Whether most nodes have folders of this cluster, as after a change of its name or key during a shutdown. If more has changed, all its
  * nodes must be here: some of them alone may be old machines in a new cluster.
- * (spec/cluster/provenance.mu:72)
  */
 export function isConfirmed(one: Provenance, folders: SortedMap<NodeId, Provenance>, listed: number): boolean {
   const kin = setOf<NodeId>(

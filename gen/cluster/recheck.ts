@@ -24,12 +24,10 @@ const { div, int, itemAt, mod, valueAt } = partialOps(file)
 const Forgives$ = maker<Deed>('kind', 'host', 'name')
 const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
 
-/** spec/cluster/recheck.mu:14 */
 export function setsFailureTimeout(blocks: List<Block>): boolean {
   return blocks.items.some(b => has(keysOf(b.values), 'failure-timeout'))
 }
 
-/** spec/cluster/recheck.mu:16 */
 export function failuresMayExpire(cib: Cib): boolean {
   return (setsFailureTimeout(cib.resourceDefaults) || cib.resources.items.some(r => setsFailureTimeout(r.meta))) &&
     cib.nodes.items.some(
@@ -39,7 +37,6 @@ export function failuresMayExpire(cib: Cib): boolean {
 
 /**
  * Ticks come once a minute, so one falls in the first minute of each interval. An interval of 0 disables the periodic run.
- * (spec/cluster/recheck.mu:22)
  */
 export function isRecheckDue(cib: Cib, now: number): boolean {
   const interval = div(
@@ -52,7 +49,6 @@ export function isRecheckDue(cib: Cib, now: number): boolean {
 
 /**
  * The time of the last failure of each resource on a node. A failed probe has no fail count, so only its history shows it.
- * (spec/cluster/recheck.mu:28)
  */
 export function lastFailures(node: NodeEntry): SortedMap<string, number> {
   let times: SortedMap<string, number> = emptyMap<string, number>()
@@ -71,7 +67,7 @@ export function lastFailures(node: NodeEntry): SortedMap<string, number> {
   return times
 }
 
-/** The next second in which the scheduler would find a failure expired. (spec/cluster/recheck.mu:40) */
+/** The next second in which the scheduler would find a failure expired. */
 export function nextExpiryIn(work: Work_): number | null {
   if (!failuresMayExpire(work.cib)) {
     return null
@@ -104,7 +100,7 @@ export function nextExpiryIn(work: Work_): number | null {
 
 /**
  * Steps that clear the expired fail counts. The scheduler clears one only if an entry of the history is as old. But a failed migration has
- * no time, and a demotion may have removed the record of the failure. (spec/cluster/recheck.mu:56)
+ * no time, and a demotion may have removed the record of the failure.
  */
 export function overdueClearings(work: Work_): SortedMap<number, Step> {
   let commands: List<Deed> = List.of<Deed>()

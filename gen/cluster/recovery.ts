@@ -37,21 +37,19 @@ import { boolValue, emptyContext, merged } from '../policy/values.ts'
 const file = 'spec/cluster/recovery.mu'
 const { int, itemAt, min, nested, round, valueAt } = partialOps(file)
 
-/** Where the transition starts the resource after the stop. (spec/cluster/recovery.mu:16) */
+/** Where the transition starts the resource after the stop. */
 export type Intent = 'Local' | 'Elsewhere' | 'Nowhere'
 
 /**
  * The hint for one stop. `left` is the number of recoveries left on this node, or `None` if no counted failure caused the stop.
- * (spec/cluster/recovery.mu:19)
  */
 export type Notice = Rec & { readonly planned: Intent; readonly left: number | null }
 
-/** A resource operation in the graph. (spec/cluster/recovery.mu:22) */
+/** A resource operation in the graph. */
 export type Planned = Rec & { readonly resource: number; readonly host: number; readonly job: Job }
 
 /**
  * A resource that is stopped because it failed, and the CIB entries of the primitives that are stopped because they depend on it.
- * (spec/cluster/recovery.mu:81)
  */
 export type Cause = Rec & { readonly resource: number; readonly left: number; readonly dependents: SortedSet<number> }
 
@@ -94,7 +92,6 @@ const Planned$ = maker<Planned>('resource', 'host', 'job')
 const Notice$ = maker<Notice>('planned', 'left')
 const Cause$ = maker<Cause>('resource', 'left', 'dependents')
 
-/** spec/cluster/recovery.mu:24 */
 export function plannedIn(transition: Transition, task: Task, called: string): List<Planned> {
   const work = transition.work
   return new List<Planned>(
@@ -106,14 +103,12 @@ export function plannedIn(transition: Transition, task: Task, called: string): L
   )
 }
 
-/** spec/cluster/recovery.mu:32 */
 export function isReal(action: Action): boolean {
   return !action.pseudo && action.resource !== null && action.host !== null
 }
 
 /**
  * The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
- * (spec/cluster/recovery.mu:35)
  */
 export function recoveryHintsOn(transition: Transition, host: number): SortedMap<Job, Notice> {
   const work = transition.work
@@ -141,10 +136,7 @@ export function recoveryHintsOn(transition: Transition, host: number): SortedMap
   return notices
 }
 
-/**
- * Any instance of an anonymous clone counts as the same resource, since its agent cannot tell them apart.
- * (spec/cluster/recovery.mu:57)
- */
+/** Any instance of an anonymous clone counts as the same resource, since its agent cannot tell them apart. */
 export function intentOf(starts: List<Planned>, job: Job, host: number): Intent {
   const hosts = setOf<number>(starts.items.filter(s => sameResource(s.job, job)).map(s => s.host))
   return has(hosts, host) ? 'Local' : size(hosts) === 0 ? 'Nowhere' : 'Elsewhere'
@@ -153,7 +145,6 @@ export function intentOf(starts: List<Planned>, job: Job, host: number): Intent 
 /**
  * The resources that an operator's restart stops on this host, and those that depend on them. A restart is two changes of the CIB, so no
  * transition has both its stop and its start. The value of the internal meta-attribute `#restart` is a node's name, or empty for all.
- * (spec/cluster/recovery.mu:64)
  */
 export function heldForRestart(cib: Cib, host: number): SortedSet<string> {
   const marked = setOf<number>(
@@ -175,7 +166,6 @@ export function heldForRestart(cib: Cib, host: number): SortedSet<string> {
   return setOf<string>(held.items.map(e4 => itemAt(cib.resources, e4, '75:12').name))
 }
 
-/** spec/cluster/recovery.mu:83 */
 export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
   const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '84:20').entry))
   let causes: List<Cause> = List.of<Cause>()
@@ -189,10 +179,7 @@ export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
   return causes
 }
 
-/**
- * `migration-threshold` minus the fail count on this node, which includes the current failure.
- * (spec/cluster/recovery.mu:96)
- */
+/** `migration-threshold` minus the fail count on this node, which includes the current failure. */
 export function recoveriesLeft(work: Work_, r: number, host: number): number | null {
   const resource = itemAt(work.resources, r, '97:18')
   const count = unexpiredFailCount(work, r, host, failureTimeoutOf(work, r)).count
@@ -203,10 +190,7 @@ export function recoveriesLeft(work: Work_, r: number, host: number): number | n
   return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '101:54'))
 }
 
-/**
- * The entries in `among` that are ordered after a primitive, directly or through other entries in `among`.
- * (spec/cluster/recovery.mu:105)
- */
+/** The entries in `among` that are ordered after a primitive, directly or through other entries in `among`. */
 export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<number>): SortedSet<number> {
   let found: SortedSet<number> = emptySet<number>()
   let latest: SortedSet<number> = setOf<number>([entry])
@@ -224,7 +208,6 @@ export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<numbe
 
 /**
  * The later members of the entry's ordered group, and the resources that a mandatory ordering starts after the entry or its parents.
- * (spec/cluster/recovery.mu:118)
  */
 export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   const own = lineage(cib, entry)
@@ -253,7 +236,7 @@ export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   return behind
 }
 
-/** A resource's entry and the entries of all groups and clones that contain it. (spec/cluster/recovery.mu:137) */
+/** A resource's entry and the entries of all groups and clones that contain it. */
 export function lineage(cib: Cib, entry: number): SortedSet<number> {
   return nested(
     () => {
@@ -268,7 +251,6 @@ export function lineage(cib: Cib, entry: number): SortedSet<number> {
 /**
  * The settling stops that are due. A settling stop repeats the stop of an inactive resource, to inform its agent that an announced
  * restart on this node has been abandoned. `promised` holds the stops that announced one.
- * (spec/cluster/recovery.mu:146)
  */
 export function settlingStopsDue(
   transition: Transition,
@@ -295,7 +277,6 @@ export function settlingStopsDue(
 
 /**
  * Whether the resource is managed and inactive on the host, and the host is online, clean and not in maintenance.
- * (spec/cluster/recovery.mu:162)
  */
 export function mayStop(work: Work_, job: Job, host: number): boolean {
   const node = itemAt(work.hosts, host, '163:14')

@@ -43,30 +43,27 @@ const { itemAt, valueAt } = partialOps(file)
 
 /**
  * At startup: the state folder does not prove that the machine has been reset, and its record of active resources may be incomplete.
- * (spec/cluster/rejoining.mu:43)
  */
 export type ResetUnproven = Rec & { readonly kind: 'ResetUnproven' }
 
 export const ResetUnprovenShape: RecordShape = { kind: 'record', name: 'ResetUnproven', tag: true, fields: [] }
 
-/** The scheduler takes this value for a node that has not been unfenced. (spec/cluster/rejoining.mu:16) */
+/** The scheduler takes this value for a node that has not been unfenced. */
 export function survivorMark(): Value {
   return alter(booleanValue(false), { text: '0' })
 }
 
-/** spec/cluster/rejoining.mu:18 */
 export function asSurvivor(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', survivorMark())
 }
 
-/** spec/cluster/rejoining.mu:19 */
 export function isSurvivor(own: Own): boolean {
   return textValue(merged(own.transient, emptyContext), '#node-unfenced', '') === '0'
 }
 
 /**
  * The members that another member has seen fenced: with their present daemon, or with an earlier one since their last boot. A new daemon
- * reports that possibility by marking itself. (spec/cluster/rejoining.mu:23)
+ * reports that possibility by marking itself.
  */
 export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
   return setOf<NodeId>(
@@ -85,7 +82,6 @@ export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<N
 
 /**
  * The restarted members of a quorate ring whose fencing may have been forgotten, because the daemons that saw it have restarted too.
- * (spec/cluster/rejoining.mu:35)
  */
 export function doubtfulSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
   const restarted = setOf<NodeId>(
@@ -109,31 +105,24 @@ export function doubtfulSurvivors(reports: SortedMap<NodeId, Report>): SortedSet
 
 /**
  * Until it is unfenced, such a node has the attribute `#probe-first`. It becomes true if the node may also have been fenced.
- * (spec/cluster/rejoining.mu:46)
  */
 export function withProbeFirst(own: Own, due: boolean): Own {
   return withTransientValue(own, '#probe-first', booleanValue(due))
 }
 
-/** spec/cluster/rejoining.mu:48 */
 export function withoutProbeFirst(own: Own): Own {
   return withTransientValue(own, '#probe-first', null)
 }
 
-/** spec/cluster/rejoining.mu:49 */
 export function isResetUnproven(own: Own): boolean {
   return has(merged(own.transient, emptyContext), '#probe-first')
 }
 
-/** spec/cluster/rejoining.mu:50 */
 export function mustProbeFirst(own: Own): boolean {
   return boolValue(merged(own.transient, emptyContext), '#probe-first', false)
 }
 
-/**
- * Lets such nodes probe all resources at once, and leaves their unfencing to the next transition.
- * (spec/cluster/rejoining.mu:53)
- */
+/** Lets such nodes probe all resources at once, and leaves their unfencing to the next transition. */
 export function probingBeforeUnfencing(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let result: SortedMap<number, Step> = steps
   for (const [id, h] of pairs(unfencingsIn(steps))) {
@@ -150,7 +139,7 @@ export function probingBeforeUnfencing(steps: SortedMap<number, Step>, cib: Cib)
   return result
 }
 
-/** The host of each unfencing step. (spec/cluster/rejoining.mu:66) */
+/** The host of each unfencing step. */
 export function unfencingsIn(steps: SortedMap<number, Step>): SortedMap<number, number> {
   let hosts: SortedMap<number, number> = emptyMap<number, number>()
   for (const [id, s] of pairs(steps)) {
@@ -163,14 +152,12 @@ export function unfencingsIn(steps: SortedMap<number, Step>): SortedMap<number, 
   return hosts
 }
 
-/** spec/cluster/rejoining.mu:73 */
 export function mayRunResources(cib: Cib, h: number): boolean {
   return busy(itemAt(cib.nodes, h, '73:51')) || size(activeIn(nodeHistoryOf(itemAt(cib.nodes, h, '73:91')))) !== 0
 }
 
 /**
  * A ring without quorum cannot know whether the others have fenced it. Its nodes probe and stop their resources without unfencing.
- * (spec/cluster/rejoining.mu:76)
  */
 export function unfencingOnlyWithQuorum(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy === 'Ignore') {
@@ -188,7 +175,6 @@ export function unfencingOnlyWithQuorum(steps: SortedMap<number, Step>, work: Wo
 
 /**
  * An urgent transition does not wait for a survivor's probes, so its graph may lack the stops that have to precede the unfencing.
- * (spec/cluster/rejoining.mu:89)
  */
 export function withoutEarlyUnfencing(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const early = setOf<number>(
@@ -202,7 +188,7 @@ export function withoutEarlyUnfencing(steps: SortedMap<number, Step>, cib: Cib):
 
 /**
  * The fencing that a ring without a majority requests. If two halves each unfenced themselves while they fenced the other, both could
- * stay connected. Each therefore completes its unfencing first. (spec/cluster/rejoining.mu:101)
+ * stay connected. Each therefore completes its unfencing first.
  */
 export function unfencingFirst(
   actions: SortedMap<number, string>,
@@ -213,7 +199,7 @@ export function unfencingFirst(
 
 /**
  * The stops that precede a survivor's unfencing do not wait for the probes that follow it. `readySteps` would break that cycle by
- * unfencing first. (spec/cluster/rejoining.mu:106)
+ * unfencing first.
  */
 export function stoppingSurvivorsFirst(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const unfencing = setOf<number>(

@@ -47,7 +47,6 @@ export const backOffProtocol: number = 8
 /** From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick. */
 export const timelyExpiryProtocol: number = 8
 
-/** spec/cluster/released.mu:27 */
 export function withoutDoubtfulStarts(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -56,10 +55,7 @@ export function withoutDoubtfulStarts(
   return work.options.policy === 'DemoteAll' && !demoting ? steps : withoutUnsafeRecoveries(steps, work)
 }
 
-/**
- * Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
- * (spec/cluster/released.mu:31)
- */
+/** Whether a stop is pending after a failed probe. No result has then shown that the resource runs there. */
 export function isPrecaution(outcomes: List<Outcome>): boolean {
   return outcomes.items.some(o => o.latest && o.task === taskMonitor && o.interval === 0) &&
     outcomes.items.some(o2 => o2.task === taskStop && o2.status === statusPending)

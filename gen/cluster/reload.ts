@@ -18,7 +18,6 @@ import { taskCompare } from '../policy/ocf.ts'
 /**
  * The result of a comparison. `differing` names the parameters whose values differ, and `reloadable` those that the agent can reload.
  * `ofStart`: the start operation sets one of them itself, so a reload would not apply it.
- * (spec/cluster/reload.mu:14)
  */
 export function parameterChange(differing: SortedSet<string>, ofStart: boolean, reloadable: SortedSet<string>): Change {
   return size(differing) === 0 ? 'Same' : subset(differing, reloadable) && !ofStart ? 'Reloadable' : 'Restarting'
@@ -27,7 +26,6 @@ export function parameterChange(differing: SortedSet<string>, ofStart: boolean, 
 /**
  * The comparisons that are due on a node, at most one for each resource. The parameters of the last failure are compared too, because
  * the scheduler clears a fail count if they have changed. `FailureChangedBack` (cluster/models/ordinary-day) checks that.
- * (spec/cluster/reload.mu:19)
  */
 export function comparisonsDue(own: Own): List<Job> {
   return new List<Job>(

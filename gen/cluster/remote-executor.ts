@@ -76,6 +76,7 @@ import {
   TenureShape,
 } from '../cluster/remote-messages.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import { $hashes } from '../hashes.ts'
 import type { History } from '../policy/cib.ts'
 import { type Attached, AttachedShape, type Detached, DetachedShape } from '../satellite/satellite.ts'
 
@@ -92,19 +93,13 @@ import { type Attached, AttachedShape, type Detached, DetachedShape } from '../s
 
 const file = 'spec/cluster/remote-executor.mu'
 
-/**
- * From the runtime: shut down, once the cluster has moved the resources away.
- * (spec/cluster/remote-executor.mu:22)
- */
+/** From the runtime: shut down, once the cluster has moved the resources away. */
 export type Resign = Rec & { readonly kind: 'Resign' }
 
-/** To the runtime, at startup. It answers with `Inherited`. (spec/cluster/remote-executor.mu:24) */
+/** To the runtime, at startup. It answers with `Inherited`. */
 export type RemoteStarted = Rec & { readonly kind: 'RemoteStarted' }
 
-/**
- * To the runtime, before `Execute`: the agent's parameters for an operation.
- * (spec/cluster/remote-executor.mu:26)
- */
+/** To the runtime, before `Execute`: the agent's parameters for an operation. */
 export type Supplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
 
 export const ResignShape: RecordShape = { kind: 'record', name: 'Resign', tag: true, fields: [] }
@@ -135,7 +130,6 @@ const Render$ = maker<Render>('kind', 'tenure', 'account')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 
-/** spec/cluster/remote-executor.mu:28 */
 export function isLater(one: Tenure, other: Tenure | null): boolean {
   if (other !== null) return same(one.ring, other.ring) ? one.serial > other.serial : one.ring.seq > other.ring.seq
   return true
@@ -247,7 +241,6 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-executor.mu:65 */
 function onStart(x: RemoteExecutorWork): void {
   x.emit(RemoteStarted$({ kind: 'RemoteStarted' }))
 }
@@ -255,7 +248,6 @@ function onStart(x: RemoteExecutorWork): void {
 /**
  * Probes every resource that the previous daemon may have left active. The scheduler would probe only configured resources, with
  * their current parameters. Those that are found have their parameters compared.
- * (spec/cluster/remote-executor.mu:68)
  */
 function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   const { state } = x
@@ -265,7 +257,6 @@ function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:75 */
 function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   const { state } = x
   state.master = x.wrote(5, parent)
@@ -273,14 +264,12 @@ function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   state.holds = x.wrote(7, false)
 }
 
-/** spec/cluster/remote-executor.mu:82 */
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
   state.master = x.wrote(8, null)
   state.holds = x.wrote(9, false)
 }
 
-/** spec/cluster/remote-executor.mu:87 */
 function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
   const { state } = x
   if (!x.asked(10, state.master === peer)) return x.refuse(10) // the peer is not the current parent
@@ -298,7 +287,6 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   sendReport(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:108 */
 function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
   const { state } = x
   if (!x.asked(17, isCurrent(x, theirs, peer))) return x.refuse(17) // the command is not from the current session
@@ -336,7 +324,6 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
   }
 }
 
-/** spec/cluster/remote-executor.mu:136 */
 function onPromisesChanged(x: RemoteExecutorWork, { stops }: PromisesChanged): void {
   const { self, state } = x
   state.promisedStops = x.wrote(26, stops)
@@ -348,13 +335,11 @@ function onPromisesChanged(x: RemoteExecutorWork, { stops }: PromisesChanged): v
   } else {}
 }
 
-/** spec/cluster/remote-executor.mu:141 */
 function onSettleStop(x: RemoteExecutorWork, { session: theirs, job, notice }: SettleStop, peer: NodeId): void {
   if (!x.asked(29, isCurrent(x, theirs, peer))) return x.refuse(29) // the command is not from the current session
   x.emit(SettlingOrdered$({ kind: 'SettlingOrdered', job, notice }))
 }
 
-/** spec/cluster/remote-executor.mu:147 */
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
@@ -363,7 +348,6 @@ function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   sendReport(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-/** spec/cluster/remote-executor.mu:155 */
 function onResign(x: RemoteExecutorWork): void {
   const { config, state } = x
   state.resigning = x.wrote(32, true)
@@ -373,7 +357,6 @@ function onResign(x: RemoteExecutorWork): void {
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:162 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
   if (x.asked(34, state.holds || size(activeIn(state.own)) !== 0)) {
@@ -383,12 +366,11 @@ function onParting(x: RemoteExecutorWork): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:165 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
 
-/** Sends a report to the parent, if there is a valid session. (spec/cluster/remote-executor.mu:100) */
+/** Sends a report to the parent, if there is a valid session. */
 function sendReport(x: RemoteExecutorWork, report: Account): void {
   const { self, state } = x
   if (!x.asked(0, state.tenure !== null)) return // the next session begins with a full report
@@ -399,13 +381,12 @@ function sendReport(x: RemoteExecutorWork, report: Account): void {
   } else {}
 }
 
-/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:169) */
+/** Exits without a clean shutdown. */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:173 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
   x.become(2, 'Dismissed')
@@ -415,7 +396,6 @@ function leave(x: RemoteExecutorWork): void {
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster/remote-executor.mu:105 */
 function isCurrent({ state }: RemoteExecutorReading, theirs: Tenure, peer: NodeId): boolean {
   return state.holds && state.master === peer && same(state.tenure, theirs)
 }
@@ -486,7 +466,6 @@ const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
   draft: (before, write) => produce<RemoteExecutorState, Open<RemoteExecutorState>>(before, write),
 }
 
-/** spec/cluster/remote-executor.mu:33 */
 export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, {
   hears: Inherited | Attached | Detached | PromisesChanged | Finished | Resign,
   emits: ShutdownEscalated
@@ -503,7 +482,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: '85781bbb671f60c0bbc8515f1efce314e63f56613851fd7f851ea4eca1b6de9a',
+  hash: $hashes['cluster/remote-executor.RemoteExecutor'],
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,

@@ -36,7 +36,7 @@ import { type Work_, topOf, unknown_ } from '../policy/state.ts'
 const file = 'spec/cluster/remote-grace.mu'
 const { itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
-/** The CIB with these hosts online, in their last known state. (spec/cluster/remote-grace.mu:16) */
+/** The CIB with these hosts online, in their last known state. */
 export function asLastReported(given2: Cib, hosts: SortedSet<number>): Cib {
   let cib: Cib = given2
   for (const h of hosts.items) {
@@ -54,7 +54,7 @@ export function asLastReported(given2: Cib, hosts: SortedSet<number>): Cib {
 
 /**
  * The steps that do not depend on these hosts. Fencing of other nodes proceeds, unless a notification is among the postponed steps:
- * the notification of the fencing could then be lost. (spec/cluster/remote-grace.mu:24)
+ * the notification of the fencing could then be lost.
  */
 export function independentOf(
   given2: SortedMap<number, Step>,
@@ -85,10 +85,7 @@ export function independentOf(
   )
 }
 
-/**
- * Whether a step needs one of these hosts to take part. Fencing does not, but unfencing does.
- * (spec/cluster/remote-grace.mu:34)
- */
+/** Whether a step needs one of these hosts to take part. Fencing does not, but unfencing does. */
 export function isOn(step: Step, hosts: SortedSet<number>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -120,7 +117,7 @@ export function isOn(step: Step, hosts: SortedSet<number>): boolean {
 
 /**
  * Whether a step must wait for these hosts. `free` names the unrelated resources. Probes on other hosts never wait: they change
- * nothing, and a node must not shut down before its probes have run. (spec/cluster/remote-grace.mu:46)
+ * nothing, and a node must not shut down before its probes have run.
  */
 export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<string>): boolean {
   return isOn(step, hosts) ||
@@ -137,7 +134,6 @@ export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<
 
 /**
  * The resources that are banned from all these hosts, and that no chain of colocations or orderings links to one that is not.
- * (spec/cluster/remote-grace.mu:57)
  */
 export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<string> {
   const cib = work.cib
@@ -166,10 +162,7 @@ export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<st
   )
 }
 
-/**
- * Whether the configuration alone keeps resource `r` off host `h`, whatever the status.
- * (spec/cluster/remote-grace.mu:71)
- */
+/** Whether the configuration alone keeps resource `r` off host `h`, whatever the status. */
 export function isBarred(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
@@ -190,7 +183,7 @@ export function isBarred(work: Work_, r: number, h: number): boolean {
   )
 }
 
-/** The top-level resource that contains entry `e`. (spec/cluster/remote-grace.mu:85) */
+/** The top-level resource that contains entry `e`. */
 export function outermost(cib: Cib, e: number): number {
   return nested(
     () => {
@@ -202,7 +195,7 @@ export function outermost(cib: Cib, e: number): number {
   )
 }
 
-/** The resources that a colocation or ordering links. (spec/cluster/remote-grace.mu:91) */
+/** The resources that a colocation or ordering links. */
 export function partiesTo(constraint: Constraint): SortedSet<number> {
   if (constraint.kind === 'Together') {
     const { _1: t } = constraint

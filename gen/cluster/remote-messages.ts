@@ -14,11 +14,11 @@ import { type Ring, RingShape } from '../totem/types.ts'
 
 /**
  * Identifies a session with a satellite, over one connection and on one ring. Serial numbers are assigned in the ring's total order,
- * so a later session has a higher one. (spec/cluster/remote-messages.mu:11)
+ * so a later session has a higher one.
  */
 export type Tenure = Rec & { readonly ring: Ring; readonly serial: number }
 
-/** A command from the controller to a satellite. (spec/cluster/remote-messages.mu:14) */
+/** A command from the controller to a satellite. */
 export type Directive =
   | Rec & { readonly kind: 'BeginJob'; readonly job: Job; readonly action: number; readonly fatal: boolean }
   | Rec & { readonly kind: 'CancelJob'; readonly job: Job }
@@ -30,7 +30,6 @@ export type Directive =
 
 /**
  * A report from a satellite. The first of each session is `WholeState`; results and a shutdown request may follow.
- * (spec/cluster/remote-messages.mu:31)
  */
 export type Account =
   | Rec & { readonly kind: 'WholeState'; readonly own: Own }
@@ -39,7 +38,7 @@ export type Account =
 
 /**
  * To a satellite: starts a session, and asks for its state. `defined` gives the revision at which each resource's parameters last
- * changed. (spec/cluster/remote-messages.mu:38)
+ * changed.
  */
 export type Enquire = Rec & {
   readonly kind: 'Enquire'
@@ -49,7 +48,7 @@ export type Enquire = Rec & {
 
 /**
  * To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, which the runtime
- * encrypts so that traces reveal no secrets. (spec/cluster/remote-messages.mu:41)
+ * encrypts so that traces reveal no secrets.
  */
 export type Direct = Rec & {
   readonly kind: 'Direct'
@@ -59,13 +58,12 @@ export type Direct = Rec & {
   readonly call: string
 }
 
-/** To the parent: a report. (spec/cluster/remote-messages.mu:48) */
+/** To the parent: a report. */
 export type Render = Rec & { readonly kind: 'Render'; readonly tenure: Tenure; readonly account: Account }
 
 /**
  * To the parent, before a `WholeState` and at each change: the stops that have announced a restart to an agent that asks for settling
  * stops (see `cluster/recovery`). `SettleStop` orders one. Releases before 0.6.0 drop both.
- * (spec/cluster/remote-messages.mu:51)
  */
 export type RestartsPromised = Rec & {
   readonly kind: 'RestartsPromised'
@@ -73,7 +71,6 @@ export type RestartsPromised = Rec & {
   readonly stops: SortedSet<Job>
 }
 
-/** spec/cluster/remote-messages.mu:52 */
 export type SettleStop = Rec & {
   readonly kind: 'SettleStop'
   readonly session: Tenure

@@ -105,6 +105,7 @@ import {
 } from '../cluster/remote-messages.ts'
 import { type CibLoaded, CibLoadedShape, type SaveCib, SaveCibShape } from '../cluster/replication.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import { $hashes } from '../hashes.ts'
 import { type Linked, LinkedShape, type Unlinked, UnlinkedShape } from '../satellite/satellite.ts'
 import {
   type Regular,
@@ -148,7 +149,6 @@ const { delay, int, min, valueAt } = partialOps(file)
 
 /**
  * Asks the parent's runtime to add the agent's parameters to a command. The answers (`Prepared`) keep the order of the requests.
- * (spec/cluster/remote-nodes.mu:41)
  */
 export type Prepare = Rec & {
   readonly kind: 'Prepare'
@@ -158,7 +158,6 @@ export type Prepare = Rec & {
   readonly notice: Notice | null
 }
 
-/** spec/cluster/remote-nodes.mu:42 */
 export type Prepared = Rec & {
   readonly kind: 'Prepared'
   readonly satellite: NodeId
@@ -168,12 +167,11 @@ export type Prepared = Rec & {
   readonly call: string
 }
 
-/** For the log: the grace period of these satellites has ended. (spec/cluster/remote-nodes.mu:50) */
+/** For the log: the grace period of these satellites has ended. */
 export type GraceExpired = Rec & { readonly kind: 'GraceExpired'; readonly satellites: SortedSet<NodeId> }
 
 /**
  * A satellite's current session: its parent, the session's serial number, and whether its whole state has been delivered.
- * (spec/cluster/remote-nodes.mu:53)
  */
 export type Liaison = Rec & { readonly parent: NodeId; readonly serial: number; readonly reported: boolean }
 
@@ -610,7 +608,6 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:141 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
   if (!x.asked(56, stored !== null)) return x.refuse(56) // no configuration is stored yet
@@ -619,7 +616,6 @@ function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:145 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
   state.defined = x.wrote(58, stored.current.defined)
@@ -629,25 +625,21 @@ function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   state.revised = x.wrote(61, true)
 }
 
-/** spec/cluster/remote-nodes.mu:151 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
   state.vetted = x.wrote(62, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:155 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:156 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
   state.current = x.wrote(63, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:173 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // the CIB has no satellites, or the ring has ended
@@ -665,7 +657,6 @@ function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:181 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -704,7 +695,6 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word: msg, from: from2 }: An
   } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:192 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
   if (x.asked(76, state.phase === 'Dormant')) {
@@ -736,7 +726,6 @@ function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, re
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:215 */
 function onGraceRenewed(x: RemoteNodesWork, { satellites }: GraceRenewed): void {
   const { state } = x
   const before2 = state.overdue
@@ -748,7 +737,6 @@ function onGraceRenewed(x: RemoteNodesWork, { satellites }: GraceRenewed): void 
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:225 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
   state.linked = x.wrote(91, union(state.linked, setOf<NodeId>([satellite])))
@@ -757,7 +745,6 @@ function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:231 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
   state.linked = x.wrote(94, without(state.linked, setOf<NodeId>([satellite])))
@@ -768,7 +755,6 @@ function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:247 */
 function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Render, satellite: NodeId): void {
   const { self } = x
   // the report is from an earlier session
@@ -779,7 +765,6 @@ function onRender(x: RemoteNodesWork, { tenure: session, account: report }: Rend
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:266 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -853,7 +838,6 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word: msg, from: from2 }: A
 /**
  * A satellite that returns while it is being fenced is not used before the device has answered. The call would otherwise reboot it
  * under its new resources, and could not count as its fencing. `RemoteFencedOnce` (cluster/models/remote-fencing) checks that.
- * (spec/cluster/remote-nodes.mu:386)
  */
 function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void {
   const { state } = x
@@ -875,7 +859,6 @@ function onFencingNeeded(x: RemoteNodesWork, { requests }: FencingNeeded): void 
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:393 */
 function onShoot(x: RemoteNodesWork, { node, action }: Shoot): void {
   const { state } = x
   if (x.asked(117, among<string>(action, 'reboot', 'off'))) {
@@ -883,7 +866,6 @@ function onShoot(x: RemoteNodesWork, { node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:396 */
 function onShot(x: RemoteNodesWork, { node }: Shot): void {
   const { state } = x
   if (x.asked(119, has(state.reportedCalls, node))) {
@@ -893,7 +875,6 @@ function onShot(x: RemoteNodesWork, { node }: Shot): void {
   state.reportedCalls = x.wrote(121, without(state.reportedCalls, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/remote-nodes.mu:413 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
   if (!x.asked(122, has(state.listed, node))) return x.refuse(122) // the node is not a satellite
@@ -904,14 +885,12 @@ function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void 
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:421 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
   state.switchedOff = x.wrote(125, emptySet<NodeId>())
   state.graceSkipped = x.wrote(126, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:437 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
@@ -919,7 +898,6 @@ function onLull(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:442 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
@@ -930,7 +908,6 @@ function onPatience(x: RemoteNodesWork): void {
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:450 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
   state.notices = x.wrote(129, mapValues(keepKeys(cluster.hosts, state.linked), h => recoveryHintsOn(transition, h)))
@@ -944,10 +921,7 @@ function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   }
 }
 
-/**
- * This message precedes the result of the stop, and so any transition that could abandon the restart.
- * (spec/cluster/remote-nodes.mu:463)
- */
+/** This message precedes the result of the stop, and so any transition that could abandon the restart. */
 function onRestartsPromised(x: RemoteNodesWork, { session, stops }: RestartsPromised, satellite: NodeId): void {
   const { self, state } = x
   // the report is from an earlier session
@@ -960,16 +934,12 @@ function onRestartsPromised(x: RemoteNodesWork, { session, stops }: RestartsProm
   )
 }
 
-/** spec/cluster/remote-nodes.mu:469 */
 function onFallbackBegun(x: RemoteNodesWork): void {
   const { state } = x
   state.notices = x.wrote(133, emptyMap<NodeId, SortedMap<Job, Notice>>())
 }
 
-/**
- * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session.
- * (spec/cluster/remote-nodes.mu:472)
- */
+/** Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the session. */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
@@ -987,7 +957,6 @@ function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:491 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -996,7 +965,6 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure: session, directive,
   )
 }
 
-/** spec/cluster/remote-nodes.mu:160 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -1011,7 +979,7 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:239) */
+/** Multicasts the changes in this node's connections. */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // nothing has changed, or an announcement is in flight
@@ -1027,7 +995,7 @@ function announce(x: RemoteNodesWork): void {
 
 /**
  * Applies a `ConnectionChanges`: ends the sessions of the broken connections (`closed`), and starts sessions for the new ones
- * (`opened`). (spec/cluster/remote-nodes.mu:299)
+ * (`opened`).
  */
 function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, closed: SortedSet<NodeId>): void {
   const { self, state } = x
@@ -1057,7 +1025,7 @@ function connect(x: RemoteNodesWork, parent: NodeId, opened: SortedSet<NodeId>, 
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:316) */
+/** Marks the state of a satellite that had reported as unknown again. */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(19, valueAt(state.liaisons, satellite, '317:10').reported)) return // the satellite had not reported
@@ -1065,10 +1033,7 @@ function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
-/**
- * Ends a session. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:322)
- */
+/** Ends a session. A parent that is still connected to the satellite starts the next one. */
 function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
   forgetState(x, satellite)
@@ -1076,7 +1041,7 @@ function endSession(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(22, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:329) */
+/** Passes a satellite's delivered report to the controller. */
 function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): void {
   const { state } = x
   matched: {
@@ -1128,7 +1093,6 @@ function deliverReport(x: RemoteNodesWork, satellite: NodeId, report: Account): 
 
 /**
  * Starts a round of `StoredAck`. That message waits for the save of `seen` (see `savedBefore` in `cluster/stacks`).
- * (spec/cluster/remote-nodes.mu:354)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
@@ -1142,7 +1106,7 @@ function beginRound(x: RemoteNodesWork): void {
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:365)
+ * outstanding.
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
@@ -1174,7 +1138,6 @@ function review(x: RemoteNodesWork): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:401 */
 function endCall(x: RemoteNodesWork, fencer: NodeId, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(49, has(state.earlierCalls, fencer))) return // the member has reported no call
@@ -1184,10 +1147,7 @@ function endCall(x: RemoteNodesWork, fencer: NodeId, satellite: NodeId): void {
   )
 }
 
-/**
- * Accepts these satellites again, and starts a new session for each one whose report was not accepted.
- * (spec/cluster/remote-nodes.mu:407)
- */
+/** Accepts these satellites again, and starts a new session for each one whose report was not accepted. */
 function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
   state.beingFenced = x.wrote(51, without(state.beingFenced, satellites))
@@ -1199,7 +1159,7 @@ function admit(x: RemoteNodesWork, satellites: SortedSet<NodeId>): void {
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:428)
+ * once.
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
@@ -1211,19 +1171,17 @@ function skipGrace(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current session, with this parent. (spec/cluster/remote-nodes.mu:254) */
+/** Whether this is the satellite's current session, with this parent. */
 function isCurrentSession({ state }: RemoteNodesReading, satellite: NodeId, session: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(session, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:262 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
   return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '262:80').parent === self
 }
 
-/** spec/cluster/remote-nodes.mu:405 */
 function isHeld({ state }: RemoteNodesReading, satellite: NodeId): boolean {
   return has(state.beingFenced, satellite) || state.earlierCalls.values.some(calls => has(calls, satellite))
 }
@@ -1438,7 +1396,6 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
   draft: (before, write) => produce<RemoteNodesState, Open<RemoteNodesState>>(before, write),
 }
 
-/** spec/cluster/remote-nodes.mu:55 */
 export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   hears: CibLoaded
     | SaveCib
@@ -1474,7 +1431,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'be626205c696a3ae7786a4c4f81474ddaabf554714782a3f2c7680a6b7f5264e',
+  hash: $hashes['cluster/remote-nodes.RemoteNodes'],
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -18,14 +18,13 @@ const { itemAt, valueAt } = partialOps(file)
 
 /**
  * The satellites that a new CIB removes although they may still have active resources, which the cluster would then start a second
- * time. (spec/cluster/remote-removal.mu:12)
+ * time.
  */
 export function removedWhileBusy(before2: Cluster, after: Cluster): SortedSet<NodeId> {
   const removed = without(satellitesOf(before2), satellitesOf(after))
   return only(removed, n => mayBeBusy(before2.cib, valueAt(before2.hosts, n, '14:59')))
 }
 
-/** spec/cluster/remote-removal.mu:17 */
 export function mayBeBusy(cib: Cib, host: number): boolean {
   const entry = itemAt(cib.nodes, host, '18:15')
   const options = optionsOf(cib)
@@ -35,7 +34,7 @@ export function mayBeBusy(cib: Cib, host: number): boolean {
 
 /**
  * The satellites of the CIB that a reload removes from the parents' list. The parents would disconnect them, and the cluster would
- * then fence healthy machines. (spec/cluster/remote-removal.mu:29)
+ * then fence healthy machines.
  */
 export function unlistedWhileNeeded(
   cluster: Cluster,

@@ -198,6 +198,7 @@ import {
   oldestProtocol,
   protocolVersion,
 } from '../cluster/versions.ts'
+import { $hashes } from '../hashes.ts'
 import { type Block, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
@@ -244,25 +245,21 @@ const { int, itemAt, max, maxOf, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:46)
+ * them.
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:50) */
+/** From the store, at startup. */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:52) */
+/** To the store. */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
-/**
- * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:54)
- */
+/** To the runtime, on each new ring: make this losing configuration available to the operator. */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:57)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
@@ -274,7 +271,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:91)
+ * - `unchecked`: the members whose `SpaceReport` is outstanding.
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -286,7 +283,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:101) */
+/** The contents of a member's `RevisionOffer`. */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean; readonly protocol: number }
 
 export const StoredShape: RecordShape = {
@@ -417,20 +414,16 @@ export { isPerishable } from '../cluster/messages.ts'
 
 export const mostDiscarded: number = 8
 
-/**
- * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:60)
- */
+/** Applies a `Delta`. The list is empty if the delta was made from a different CIB. */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:61 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:104) */
+/** The CIB with the standby settings from `SetStandby` applied. */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
@@ -459,7 +452,7 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:115) */
+/** The nodes that the CIB itself puts in standby. */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
@@ -468,7 +461,7 @@ export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:123) */
+/** The resources whose parameters differ between two configurations. */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -476,7 +469,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:131) */
+/** The CIB after an edit, or an empty list if the edit does not apply. */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -488,7 +481,6 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   return patched(cluster, source2, compiled)
 }
 
-/** spec/cluster/replication.mu:137 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -542,7 +534,6 @@ function reactOfCibStore(name: string): Reaction<CibStoreWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:71 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
@@ -559,25 +550,21 @@ function onStart(x: CibStoreWork): void {
   }
 }
 
-/** spec/cluster/replication.mu:77 */
 function onSaveKeptNames(x: CibStoreWork, { kept }: SaveKeptNames): void {
   const { state } = x
   state.recordedNames = x.wrote(1, kept)
 }
 
-/** spec/cluster/replication.mu:78 */
 function onSaveCommitState(x: CibStoreWork, { commit }: SaveCommitState): void {
   const { state } = x
   state.recordedCommit = x.wrote(2, commit)
 }
 
-/** spec/cluster/replication.mu:79 */
 function onSaveHome(x: CibStoreWork, { home }: SaveHome): void {
   const { state } = x
   state.recordedHome = x.wrote(3, home)
 }
 
-/** spec/cluster/replication.mu:80 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
   state.stored = x.wrote(4, now)
@@ -609,10 +596,7 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
   draft: (before, write) => produce<CibStoreState, Open<CibStoreState>>(before, write),
 }
 
-/**
- * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:64)
- */
+/** The disk. It is a separate machine so that models can replace it with one that fails. */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   hears: SaveKeptNames | SaveCommitState | SaveHome | SaveCib,
   emits: CibLoaded | HomeLoaded | CommitStateLoaded | KeptNamesLoaded,
@@ -621,7 +605,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '434bb05e2d7b5fd1afde13c2dca8b952f5f532fed221cebb5b19fab06208c596',
+  hash: $hashes['cluster/replication.CibStore'],
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -870,7 +854,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication/storage.mu:45 */
+/** spec/cluster/replication/storage.mu */
 function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
   const { config, state } = x
   if (!x.asked(109, full !== state.diskFull)) return x.refuse(109) // the value is unchanged
@@ -883,7 +867,7 @@ function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
   }
 }
 
-/** spec/cluster/replication/storage.mu:65 */
+/** spec/cluster/replication/storage.mu */
 function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): void {
   x.emit(Announce$({
     kind: 'Announce',
@@ -891,7 +875,7 @@ function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): v
   }))
 }
 
-/** spec/cluster/replication/storage.mu:89 */
+/** spec/cluster/replication/storage.mu */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
   if (!x.asked(113, same(request.ring, state.synced))) return x.refuse(113) // the input is from an earlier ring
@@ -905,19 +889,19 @@ function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked):
   }
 }
 
-/** spec/cluster/replication/introductions.mu:67 */
+/** spec/cluster/replication/introductions.mu */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
   state.home = x.wrote(115, stored)
 }
 
-/** spec/cluster/replication/introductions.mu:68 */
+/** spec/cluster/replication/introductions.mu */
 function onKeptNamesLoaded(x: ReplicatorWork, { kept }: KeptNamesLoaded): void {
   const { state } = x
   state.keptNames = x.wrote(116, kept)
 }
 
-/** spec/cluster/replication/introductions.mu:69 */
+/** spec/cluster/replication/introductions.mu */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
   if (x.asked(117, state.description !== null || config.tracksCommits)) {
@@ -926,7 +910,7 @@ function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
   recordUse(x)
 }
 
-/** spec/cluster/replication/introductions.mu:73 */
+/** spec/cluster/replication/introductions.mu */
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
   if (x.asked(
@@ -955,7 +939,7 @@ function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   }
 }
 
-/** spec/cluster/replication/introductions.mu:83 */
+/** spec/cluster/replication/introductions.mu */
 function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
   const { state } = x
   if (!x.asked(123, state.description !== null)) return x.refuse(123) // names are taken as given
@@ -966,7 +950,7 @@ function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
   recordHome(x)
 }
 
-/** spec/cluster/replication/introductions.mu:191 */
+/** spec/cluster/replication/introductions.mu */
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
@@ -987,7 +971,7 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
 
 /**
  * An earlier release may have changed the CIB since the state was stored.
- * (spec/cluster/replication/commits.mu:47)
+ * (spec/cluster/replication/commits.mu)
  */
 function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
   const { config, state } = x
@@ -996,7 +980,7 @@ function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): 
   }
 }
 
-/** spec/cluster/replication/slow-saves.mu:31 */
+/** spec/cluster/replication/slow-saves.mu */
 function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: SaveEnded): void {
   const { state } = x
   // its ring has ended
@@ -1037,7 +1021,6 @@ function onSaveEnded(x: ReplicatorWork, { owner, number: number2, stored }: Save
   }
 }
 
-/** spec/cluster/replication.mu:195 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
   if (!x.asked(137, stored !== null)) return x.refuse(137) // no CIB is stored, so the initial one applies
@@ -1048,7 +1031,6 @@ function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   } else {}
 }
 
-/** spec/cluster/replication.mu:201 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
   if (!x.asked(140, size(state.loaded) === 0)) return x.refuse(140) // a stored CIB was loaded
@@ -1067,12 +1049,10 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:224 */
 function onTransitional(x: ReplicatorWork): void {
   x.become(142, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:225 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
   x.become(143, 'Syncing')
@@ -1100,7 +1080,6 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:243 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
   if (!x.asked(152, same(ring, state.synced))) return x.refuse(152) // the input is from an earlier ring
@@ -1127,7 +1106,6 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:254 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -1262,10 +1240,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
   }
 }
 
-/**
- * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:306)
- */
+/** Sends the pending requests on the new ring, and starts to accept requests. */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
   if (x.asked(180, state.phase === 'Syncing')) {
@@ -1288,7 +1263,6 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:325 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
   if (!x.asked(186, !has(keysOf(state.pending), id))) return x.refuse(186) // the request is already pending
@@ -1322,13 +1296,12 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   }
 }
 
-/** spec/cluster/replication.mu:339 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
   state.pending = x.wrote(192, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:465) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
@@ -1336,7 +1309,7 @@ function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   revise(x, now)
 }
 
-/** spec/cluster/replication/storage.mu:51 */
+/** spec/cluster/replication/storage.mu */
 function reportDisk(x: ReplicatorWork): void {
   const { state } = x
   x.emit(Announce$({
@@ -1345,7 +1318,7 @@ function reportDisk(x: ReplicatorWork): void {
   }))
 }
 
-/** Multicasts a pending request, or first asks the members for space. (spec/cluster/replication/storage.mu:54) */
+/** Multicasts a pending request, or first asks the members for space. (spec/cluster/replication/storage.mu) */
 function submit(x: ReplicatorWork, id: number): void {
   const { state } = x
   const it = valueAt(state.pending, id, 'spec/cluster/replication/storage.mu:55:8').order
@@ -1379,7 +1352,7 @@ function submit(x: ReplicatorWork, id: number): void {
 
 /**
  * Counts a member's `SpaceReport`, and sends the edit after the last one.
- * (spec/cluster/replication/storage.mu:70)
+ * (spec/cluster/replication/storage.mu)
  */
 function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boolean): void {
   const { state } = x
@@ -1414,7 +1387,7 @@ function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boole
 
 /**
  * Confirms an applied request to its sender. A change of the configuration must be on disk first.
- * (spec/cluster/replication/storage.mu:82)
+ * (spec/cluster/replication/storage.mu)
  */
 function reportApplied(x: ReplicatorWork, request: RequestKey, isChange: boolean): void {
   const { config } = x
@@ -1425,13 +1398,13 @@ function reportApplied(x: ReplicatorWork, request: RequestKey, isChange: boolean
   }
 }
 
-/** spec/cluster/replication/storage.mu:98 */
+/** spec/cluster/replication/storage.mu */
 function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: boolean): void {
   x.emit(NoSpace$({ kind: 'NoSpace', id, node, refused }))
   answer(x, id, false)
 }
 
-/** spec/cluster/replication/introductions.mu:90 */
+/** spec/cluster/replication/introductions.mu */
 function recordHome(x: ReplicatorWork): void {
   const { state } = x
   if (!x.asked(7, state.description !== null)) return // the value is unchanged
@@ -1443,7 +1416,7 @@ function recordHome(x: ReplicatorWork): void {
   } else {}
 }
 
-/** spec/cluster/replication/introductions.mu:95 */
+/** spec/cluster/replication/introductions.mu */
 function keepNames(x: ReplicatorWork, now: SortedMap<NodeId, string>): void {
   const { state } = x
   if (!x.asked(10, !same(now, state.keptNames))) return // the value is unchanged
@@ -1453,7 +1426,7 @@ function keepNames(x: ReplicatorWork, now: SortedMap<NodeId, string>): void {
 
 /**
  * A ring of an earlier protocol keeps every name of its CIB. A later one keeps only those that its members have brought.
- * (spec/cluster/replication/introductions.mu:101)
+ * (spec/cluster/replication/introductions.mu)
  */
 function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
@@ -1474,7 +1447,7 @@ function noteKeptNames(x: ReplicatorWork, cluster: Cluster): void {
   } else {}
 }
 
-/** spec/cluster/replication/introductions.mu:131 */
+/** spec/cluster/replication/introductions.mu */
 function forgetIntroductions(x: ReplicatorWork): void {
   const { state } = x
   state.namings = x.wrote(13, emptyMap<NodeId, Naming>())
@@ -1485,7 +1458,7 @@ function forgetIntroductions(x: ReplicatorWork): void {
   state.wantsCib = x.wrote(18, false)
 }
 
-/** spec/cluster/replication/introductions.mu:139 */
+/** spec/cluster/replication/introductions.mu */
 function introduce(x: ReplicatorWork): void {
   const { state } = x
   if (!x.asked(19, state.description !== null)) return // names are taken as given
@@ -1507,7 +1480,7 @@ function introduce(x: ReplicatorWork): void {
 
 /**
  * A later introduction on the same ring follows a reload. One that arrives during the exchange of status counts from the next change.
- * (spec/cluster/replication/introductions.mu:147)
+ * (spec/cluster/replication/introductions.mu)
  */
 function noteIntroduction(
   x: ReplicatorWork,
@@ -1532,7 +1505,7 @@ function noteIntroduction(
 
 /**
  * Applies the rules to the complete round. Returns whether the members can go on to choose a configuration.
- * (spec/cluster/replication/introductions.mu:159)
+ * (spec/cluster/replication/introductions.mu)
  */
 function admitMembers(x: ReplicatorWork): boolean {
   const { self, state } = x
@@ -1593,7 +1566,7 @@ function admitMembers(x: ReplicatorWork): boolean {
 
 /**
  * Preserves this node's configuration for the operator, and has the other machines forget what they stored with it.
- * (spec/cluster/replication/introductions.mu:185)
+ * (spec/cluster/replication/introductions.mu)
  */
 function setAside(x: ReplicatorWork): void {
   const { state } = x
@@ -1602,7 +1575,7 @@ function setAside(x: ReplicatorWork): void {
   recordHome(x)
 }
 
-/** spec/cluster/replication/introductions.mu:229 */
+/** spec/cluster/replication/introductions.mu */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
   if (!x.asked(36, identifies(x))) return // the ring takes the CIB's names as given
@@ -1616,7 +1589,7 @@ function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   state.joining = x.wrote(38, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
-/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:243) */
+/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu) */
 function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
@@ -1639,7 +1612,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
 
 /**
  * Stores a new CIB as the next revision. It cannot remove a node that may run resources.
- * (spec/cluster/replication/introductions.mu:259)
+ * (spec/cluster/replication/introductions.mu)
  */
 function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -1649,7 +1622,7 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
 
 /**
  * Stores the correction that the controller has used since the ring began.
- * (spec/cluster/replication/introductions.mu:265)
+ * (spec/cluster/replication/introductions.mu)
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
@@ -1658,7 +1631,7 @@ function storeCorrection(x: ReplicatorWork): void {
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
 
-/** spec/cluster/replication/commits.mu:53 */
+/** spec/cluster/replication/commits.mu */
 function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
   const { state } = x
   if (!x.asked(41, !same(now, state.commitState))) return // the value is unchanged
@@ -1666,7 +1639,7 @@ function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
   x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
 }
 
-/** spec/cluster/replication/commits.mu:61 */
+/** spec/cluster/replication/commits.mu */
 function forgetCommitRound(x: ReplicatorWork): void {
   const { state } = x
   state.commitOffers = x.wrote(43, emptyMap<NodeId, CommitState>())
@@ -1678,7 +1651,7 @@ function forgetCommitRound(x: ReplicatorWork): void {
   state.unsavedRevocations = x.wrote(49, List.of<RequestKey>())
 }
 
-/** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu:71) */
+/** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu) */
 function offerCommitState(x: ReplicatorWork): void {
   const { config, state } = x
   if (x.asked(50, config.tracksCommits)) {
@@ -1691,7 +1664,7 @@ function offerCommitState(x: ReplicatorWork): void {
 
 /**
  * Merges the members' knowledge of the configuration that the ring has chosen.
- * (spec/cluster/replication/commits.mu:98)
+ * (spec/cluster/replication/commits.mu)
  */
 function adoptCommitState(x: ReplicatorWork): void {
   const { state } = x
@@ -1720,7 +1693,7 @@ function adoptCommitState(x: ReplicatorWork): void {
 /**
  * A failover must not wait for this save, which is why `restored` exists. Only a ring of all nodes clears it: after a crash, a
  * ring's number may be below that of an earlier one, on which an absent node has stored a change (see `totem/evs/reservation`).
- * (spec/cluster/replication/commits.mu:120)
+ * (spec/cluster/replication/commits.mu)
  */
 function recordUse(x: ReplicatorWork): void {
   const { state } = x
@@ -1730,7 +1703,7 @@ function recordUse(x: ReplicatorWork): void {
   }
 }
 
-/** spec/cluster/replication/commits.mu:131 */
+/** spec/cluster/replication/commits.mu */
 function reportRevision(x: ReplicatorWork): void {
   const { config, state } = x
   // the revision is committed or reported
@@ -1744,7 +1717,7 @@ function reportRevision(x: ReplicatorWork): void {
   }
 }
 
-/** spec/cluster/replication/commits.mu:137 */
+/** spec/cluster/replication/commits.mu */
 function announceStored(x: ReplicatorWork, saved: Revision): void {
   const { self, state } = x
   if (x.asked(59, same(state.replicas, setOf<NodeId>([self])))) {
@@ -1757,7 +1730,7 @@ function announceStored(x: ReplicatorWork, saved: Revision): void {
   }
 }
 
-/** spec/cluster/replication/commits.mu:145 */
+/** spec/cluster/replication/commits.mu */
 function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Order): void {
   const { config, state } = x
   if (x.asked(60, changesConfiguration(order) && awaitsCommit(x))) {
@@ -1772,7 +1745,7 @@ function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Orde
   }
 }
 
-/** spec/cluster/replication/commits.mu:156 */
+/** spec/cluster/replication/commits.mu */
 function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
   const { state } = x
   state.storedRevisions = x.wrote(64, put(state.storedRevisions, member, theirs))
@@ -1794,14 +1767,14 @@ function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void 
   )
 }
 
-/** spec/cluster/replication/slow-saves.mu:18 */
+/** spec/cluster/replication/slow-saves.mu */
 function awaitRevision(x: ReplicatorWork): void {
   const { state } = x
   state.unsavedRevisions = x.wrote(68, append(state.unsavedRevisions, revision(x)))
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'CibStore', number: state.synced.seq }))
 }
 
-/** spec/cluster/replication/slow-saves.mu:26 */
+/** spec/cluster/replication/slow-saves.mu */
 function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
   state.unsavedRevocations = x.wrote(69, append(state.unsavedRevocations, request))
@@ -1810,7 +1783,7 @@ function awaitRevocation(x: ReplicatorWork, request: RequestKey): void {
 
 /**
  * The revision is reported again with the next change, or when the disk has recovered.
- * (spec/cluster/replication/slow-saves.mu:44)
+ * (spec/cluster/replication/slow-saves.mu)
  */
 function failUncommitted(x: ReplicatorWork): void {
   const { state } = x
@@ -1821,7 +1794,7 @@ function failUncommitted(x: ReplicatorWork): void {
   state.reportedRevision = x.wrote(71, null)
 }
 
-/** spec/cluster/replication/slow-saves.mu:49 */
+/** spec/cluster/replication/slow-saves.mu */
 function reportNotStored(x: ReplicatorWork, request: RequestKey): void {
   const { state } = x
   x.emit(Announce$({
@@ -1833,7 +1806,7 @@ function reportNotStored(x: ReplicatorWork, request: RequestKey): void {
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
- * (spec/cluster/replication/adoption.mu:30)
+ * (spec/cluster/replication/adoption.mu)
  */
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
@@ -1878,13 +1851,13 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication/adoption.mu:52 */
+/** spec/cluster/replication/adoption.mu */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
   state.discarded = x.wrote(77, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:216) */
+/** Makes a configuration current, and writes it to disk. */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
   state.loaded = x.wrote(78, List.of<Configuration>(now))
@@ -1894,7 +1867,6 @@ function store(x: ReplicatorWork, now: Configuration): void {
   }
 }
 
-/** spec/cluster/replication.mu:336 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1908,10 +1880,7 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
   }))
 }
 
-/**
- * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:342)
- */
+/** Applies a delivered request on every member. The sender then waits for all members' confirmations. */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
   const allowed = state.writable || !needsQuorum(order)
@@ -1992,7 +1961,6 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:372)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
@@ -2028,7 +1996,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:405)
+ * stored on a ring between that one and this one.
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -2039,7 +2007,7 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:413) */
+/** Counts a member's `Applied`, and answers the request after the last one. */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
@@ -2051,10 +2019,7 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   }
 }
 
-/**
- * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:421)
- */
+/** Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale. */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
   const done2 = decided && !valueAt(state.pending, id, '422:32').refused
@@ -2081,7 +2046,6 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:436)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -2102,17 +2066,13 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:459 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(107, List.of<Configuration>())
   state.conflicts = x.wrote(108, emptyMap<NodeId, List<Revision>>())
 }
 
-/**
- * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:473)
- */
+/** Stores a configuration as the next revision, and passes it to the controller. */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
@@ -2120,7 +2080,7 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication/storage.mu:62 */
+/** spec/cluster/replication/storage.mu */
 function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): boolean {
   return config.checksStorage &&
     !same(edit.content, Unchanged$({ kind: 'Unchanged' })) &&
@@ -2129,7 +2089,7 @@ function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): bool
 
 /**
  * Omits the satellites that run no resources, of which there may be thousands.
- * (spec/cluster/replication/introductions.mu:111)
+ * (spec/cluster/replication/introductions.mu)
  */
 function ownFile(x: ReplicatorReading, own: Description): NodelistFile {
   const { state } = x
@@ -2138,7 +2098,7 @@ function ownFile(x: ReplicatorReading, own: Description): NodelistFile {
   return alter(own.file, { names: withKept(listed, state.keptNames) })
 }
 
-/** spec/cluster/replication/introductions.mu:116 */
+/** spec/cluster/replication/introductions.mu */
 function ownFolder(x: ReplicatorReading, own: Description): Provenance {
   const { state } = x
   return Provenance$({
@@ -2154,7 +2114,7 @@ function ownFolder(x: ReplicatorReading, own: Description): Provenance {
 
 /**
  * A ring of an earlier protocol compares only the offers, so a folder that has moved offers nothing.
- * (spec/cluster/replication/introductions.mu:128)
+ * (spec/cluster/replication/introductions.mu)
  */
 function offeredRevision(x: ReplicatorReading): Revision {
   const { self, state } = x
@@ -2169,14 +2129,14 @@ function offeredRevision(x: ReplicatorReading): Revision {
   }
 }
 
-/** spec/cluster/replication/introductions.mu:144 */
+/** spec/cluster/replication/introductions.mu */
 function identifies({ state }: ReplicatorReading): boolean {
   return state.protocol >= identityProtocol && subset(state.replicas, keysOf(state.namings))
 }
 
 /**
  * Whether this node's configuration is of another cluster than that of `sender`.
- * (spec/cluster/replication/introductions.mu:181)
+ * (spec/cluster/replication/introductions.mu)
  */
 function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
   const { self, state } = x
@@ -2191,7 +2151,7 @@ function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
 
 /**
  * A supplied CIB must have these even with a dynamic nodelist, because no member remembers which of them have joined.
- * (spec/cluster/replication/introductions.mu:205)
+ * (spec/cluster/replication/introductions.mu)
  */
 function listedRingNodes({ state }: ReplicatorReading): SortedSet<NodeId> {
   let listed: SortedSet<NodeId> = emptySet<NodeId>()
@@ -2203,7 +2163,7 @@ function listedRingNodes({ state }: ReplicatorReading): SortedSet<NodeId> {
 
 /**
  * The nodes that a first CIB must have: a listed machine may still run resources of a cluster whose other nodes were installed again.
- * (spec/cluster/replication/introductions.mu:214)
+ * (spec/cluster/replication/introductions.mu)
  */
 function foundingNodes(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
@@ -2212,7 +2172,7 @@ function foundingNodes(x: ReplicatorReading): SortedSet<NodeId> {
 
 /**
  * They do not count as a change, so that this CIB still yields to the one that such a machine has stored (see `cluster/provenance`).
- * (spec/cluster/replication/introductions.mu:217)
+ * (spec/cluster/replication/introductions.mu)
  */
 function foundingConfiguration(x: ReplicatorReading): Configuration {
   const { state } = x
@@ -2221,7 +2181,7 @@ function foundingConfiguration(x: ReplicatorReading): Configuration {
 
 /**
  * Marks the names that any member keeps, since one that has lost its folder does not know of them.
- * (spec/cluster/replication/introductions.mu:221)
+ * (spec/cluster/replication/introductions.mu)
  */
 function withAllKept({ state }: ReplicatorReading, given2: SortedMap<NodeId, NodeName>): SortedMap<NodeId, NodeName> {
   let marked: SortedMap<NodeId, NodeName> = given2
@@ -2235,7 +2195,7 @@ function withAllKept({ state }: ReplicatorReading, given2: SortedMap<NodeId, Nod
 
 /**
  * A configuration with the agreed names, and with the `kept` nodes.
- * (spec/cluster/replication/introductions.mu:236)
+ * (spec/cluster/replication/introductions.mu)
  */
 function corrected({ state }: ReplicatorReading, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   if (size(state.names) === 0) {
@@ -2249,18 +2209,18 @@ function corrected({ state }: ReplicatorReading, given2: Configuration, kept: So
   })
 }
 
-/** spec/cluster/replication/commits.mu:52 */
+/** spec/cluster/replication/commits.mu */
 function ownCommitState(x: ReplicatorReading): CommitState {
   const { state } = x
   return state.commitState ?? presumedCommitted(revision(x))
 }
 
-/** spec/cluster/replication/commits.mu:76 */
+/** spec/cluster/replication/commits.mu */
 function allTrackCommits({ state }: ReplicatorReading): boolean {
   return state.protocol >= commitProtocol && subset(state.replicas, keysOf(state.commitOffers))
 }
 
-/** spec/cluster/replication/commits.mu:78 */
+/** spec/cluster/replication/commits.mu */
 function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
   const { state } = x
   if (!allTrackCommits(x)) {
@@ -2285,7 +2245,7 @@ function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
 
 /**
  * Whether the chosen configuration is this node's own without its abandoned changes, which is no conflict.
- * (spec/cluster/replication/commits.mu:92)
+ * (spec/cluster/replication/commits.mu)
  */
 function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
   const { self } = x
@@ -2294,7 +2254,7 @@ function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boole
     descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:95:45'))
 }
 
-/** spec/cluster/replication/commits.mu:129 */
+/** spec/cluster/replication/commits.mu */
 function awaitsCommit(x: ReplicatorReading): boolean {
   const { state } = x
   return state.committing && !same(ownCommitState(x).committed, revision(x))
@@ -2302,7 +2262,7 @@ function awaitsCommit(x: ReplicatorReading): boolean {
 
 /**
  * `Leases` stores a revocation against nodes that have missed it. If none has, the grant is gone for good.
- * (spec/cluster/replication/slow-saves.mu:24)
+ * (spec/cluster/replication/slow-saves.mu)
  */
 function revocationNeedsSave(x: ReplicatorReading, order: Order): boolean {
   const { config, state } = x
@@ -2311,7 +2271,7 @@ function revocationNeedsSave(x: ReplicatorReading, order: Order): boolean {
     !subset(ringNodesOf(configuration(x).cluster), state.replicas)
 }
 
-/** spec/cluster/replication/adoption.mu:9 */
+/** spec/cluster/replication/adoption.mu */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return size(state.outsiders) === 0 &&
     pairs(state.offers).every(
@@ -2325,7 +2285,7 @@ function allHaveIt({ self, state }: ReplicatorReading): boolean {
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication/adoption.mu:15)
+ * fenced. (spec/cluster/replication/adoption.mu)
  */
 function newest(x: ReplicatorReading): NodeId {
   const { state } = x
@@ -2341,30 +2301,23 @@ function newest(x: ReplicatorReading): NodeId {
   return best
 }
 
-/** spec/cluster/replication.mu:192 */
 function configuration({ state }: ReplicatorReading): Configuration {
   return itemAt(state.loaded, 0, '192:39')
 }
 
-/** spec/cluster/replication.mu:193 */
 function revision({ state }: ReplicatorReading): Revision {
   return itemAt(itemAt(state.loaded, 0, '193:29').lineage, 0, '193:29')
 }
 
-/** spec/cluster/replication.mu:303 */
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
   return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
 }
 
-/**
- * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:400)
- */
+/** Whether `base` is the current revision, possibly from before a later ring confirmed its epoch. */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:432 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
   return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '432:55') })
@@ -2372,7 +2325,6 @@ function next(x: ReplicatorReading): Revision {
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:452)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -2645,7 +2597,6 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:139 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: DiskChanged
     | SpaceChecked
@@ -2699,7 +2650,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '402f015e4e44e5e5b1dce9faa27de4d4c857bc2faef70f79be381e163cb2680c',
+  hash: $hashes['cluster/replication.Replicator'],
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -34,7 +34,6 @@ import { taskStart, taskStop } from '../policy/ocf.ts'
 
 const Passes$ = maker<Deed>('kind')
 
-/** spec/cluster/restarts.mu:18 */
 export function hostsWithChanges(
   cluster: Cluster,
   before2: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -50,7 +49,6 @@ export function hostsWithChanges(
   )
 }
 
-/** spec/cluster/restarts.mu:21 */
 export function changesPromotionScores(
   before2: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
   now: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -58,7 +56,6 @@ export function changesPromotionScores(
   return union(keysOf(before2), keysOf(now)).items.some(n => !same(scoresOf(before2, n), scoresOf(now, n)))
 }
 
-/** spec/cluster/restarts.mu:23 */
 export function scoresOf(
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
   node: NodeId,
@@ -68,7 +65,7 @@ export function scoresOf(
 
 /**
  * The starts that follow a stop in flight on one of these hosts, with the pseudo-actions before them. A start that waits for any other
- * action than a stop in flight is left out. (spec/cluster/restarts.mu:28)
+ * action than a stop in flight is left out.
  */
 export function restartsUnderWay(steps: SortedMap<number, Step>, hosts: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()

@@ -18,7 +18,6 @@ const { itemAt } = partialOps(file)
 /**
  * `epoch` counts the changes since the initial CIB, and `ring` is the ring that ordered the last change or later confirmed it (see
  * `confirmEpoch` in `cluster/replication`). The initial CIB has epoch 0, and ring 0 until a quorate ring has used it.
- * (spec/cluster/revisions.mu:8)
  */
 export type Revision = Rec & { readonly ring: Ring; readonly epoch: number }
 
@@ -26,7 +25,6 @@ export type Revision = Rec & { readonly ring: Ring; readonly epoch: number }
  * A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows all members of
  * a ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
  * `restored`: a member has read its state from disk since the last ring of all nodes, so a crash may have lost a later ring.
- * (spec/cluster/revisions.mu:36)
  */
 export type CommitState = Rec & {
   readonly revision: Revision
@@ -63,7 +61,7 @@ const Revision$ = maker<Revision>('ring', 'epoch')
  */
 export const longestLineage: number = 100
 
-/** The revision of a node's initial CIB that no ring has used. (spec/cluster/revisions.mu:11) */
+/** The revision of a node's initial CIB that no ring has used. */
 export function unused(node: NodeId): Revision {
   return Revision$({ ring: Ring$({ rep: node, seq: 0 }), epoch: 0 })
 }
@@ -71,7 +69,6 @@ export function unused(node: NodeId): Revision {
 /**
  * The order of revisions. An unchanged initial CIB is older than any other. Otherwise the ring counts before the epoch, as the term
  * does in Raft: any number of changes that a partition interrupted lose to one change that a later ring acknowledged.
- * (spec/cluster/revisions.mu:15)
  */
 export function older(one: Revision, other: Revision): boolean {
   return one.epoch === 0 !== (other.epoch === 0)
@@ -79,7 +76,7 @@ export function older(one: Revision, other: Revision): boolean {
     : one.ring.seq !== other.ring.seq ? one.ring.seq < other.ring.seq : one.epoch < other.epoch
 }
 
-/** A lineage with a new latest revision. (spec/cluster/revisions.mu:25) */
+/** A lineage with a new latest revision. */
 export function extended(lineage: List<Revision>, revision: Revision): List<Revision> {
   return take(
     concat(
@@ -92,7 +89,6 @@ export function extended(lineage: List<Revision>, revision: Revision): List<Revi
 
 /**
  * Whether the latest revision of the lineage derives from `ancestor`. Every revision derives from an initial CIB.
- * (spec/cluster/revisions.mu:29)
  */
 export function descends(lineage: List<Revision>, ancestor: Revision): boolean {
   return ancestor.epoch === 0 ||

@@ -35,7 +35,7 @@ import { optionsOf } from '../policy/unpack/options.ts'
 const file = 'spec/cluster/roster.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** The nodes of a CIB, and the index among them of each node id. (spec/cluster/roster.mu:11) */
+/** The nodes of a CIB, and the index among them of each node id. */
 export type Seating = Rec & { readonly nodes: List<NodeEntry>; readonly hosts: SortedMap<NodeId, number> }
 
 export const SeatingShape: RecordShape = {
@@ -51,10 +51,7 @@ export const SeatingShape: RecordShape = {
 const Roster$ = maker<Roster>('quorate', 'started', 'names', 'gone', 'active')
 const Seating$ = maker<Seating>('nodes', 'hosts')
 
-/**
- * The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
- * (spec/cluster/roster.mu:14)
- */
+/** The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed. */
 export function rosterOf(
   cib: Cib,
   hosts: SortedMap<NodeId, number>,
@@ -81,10 +78,7 @@ export function rosterOf(
   })
 }
 
-/**
- * Whether a node is online, or would be fenced before all its resources ran elsewhere.
- * (spec/cluster/roster.mu:24)
- */
+/** Whether a node is online, or would be fenced before all its resources ran elsewhere. */
 export function mayRunAny(cib: Cib, host: number): boolean {
   const node = itemAt(cib.nodes, host, '25:14')
   if (isOnline(node)) {
@@ -96,16 +90,12 @@ export function mayRunAny(cib: Cib, host: number): boolean {
 
 /**
  * Whether an absent node is assumed to run no resources: it was fenced, it shut down, or the cluster would not fence it anyway.
- * (spec/cluster/roster.mu:32)
  */
 export function runsNothing(node: NodeEntry, options: Options): boolean {
   return !options.fencing || given(node.peer, it => it !== null ? it.expected === 'down' : !options.startupFencing)
 }
 
-/**
- * Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept.
- * (spec/cluster/roster.mu:40)
- */
+/** Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept. */
 export function withNodesChanged(
   before2: Seating,
   added: SortedMap<NodeId, NodeEntry>,

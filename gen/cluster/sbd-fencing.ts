@@ -16,10 +16,7 @@ import { type Rec, type SortedMap, type SortedSet, setOf } from '../../src/core/
  * operator ends sbd cleanly, and that no state folder is replaced by an older one. An sbd that hangs or dies lets the watchdog expire.
  */
 
-/**
- * A member's attributes. An empty `known` is not announced, and a node of release 0.2.0 announces none.
- * (spec/cluster/sbd-fencing.mu:19)
- */
+/** A member's attributes. An empty `known` is not announced, and a node of release 0.2.0 announces none. */
 export type SbdAnnouncement = Rec & { readonly runs: boolean; readonly known: SortedSet<NodeId> | null }
 
 export const SbdAnnouncementShape: RecordShape = {
@@ -34,16 +31,13 @@ export const SbdAnnouncementShape: RecordShape = {
 
 /**
  * Whether a node announces its sbd. One that exits and leaves resources active, as in maintenance mode, withdraws the announcement: it
- * could not report it if the operator stopped sbd next. (spec/cluster/sbd-fencing.mu:12)
+ * could not report it if the operator stopped sbd next.
  */
 export function announcesSbd(runs: boolean, leavesResources: boolean): boolean {
   return runs && !leavesResources
 }
 
-/**
- * The nodes that ran sbd when they were last seen. `announced` has an entry for each member.
- * (spec/cluster/sbd-fencing.mu:15)
- */
+/** The nodes that ran sbd when they were last seen. `announced` has an entry for each member. */
 export function sbdNodesAfter(known: SortedSet<NodeId>, announced: SortedMap<NodeId, boolean>): SortedSet<NodeId> {
   return union(
     without(known, keysOf(announced)),
@@ -51,10 +45,7 @@ export function sbdNodesAfter(known: SortedSet<NodeId>, announced: SortedMap<Nod
   )
 }
 
-/**
- * The nodes of `known` that are members, or that every member has last seen with sbd.
- * (spec/cluster/sbd-fencing.mu:22)
- */
+/** The nodes of `known` that are members, or that every member has last seen with sbd. */
 export function agreedSbdNodes(
   known: SortedSet<NodeId>,
   members: SortedMap<NodeId, SbdAnnouncement>,
@@ -64,7 +55,6 @@ export function agreedSbdNodes(
 
 /**
  * A member that runs sbd knows at least itself. So if it has no list, it is of the older release, and must not prevent fencing.
- * (spec/cluster/sbd-fencing.mu:26)
  */
 export function vouchesFor(member: SbdAnnouncement, node: NodeId): boolean {
   const known = member.known
@@ -72,10 +62,7 @@ export function vouchesFor(member: SbdAnnouncement, node: NodeId): boolean {
   return member.runs
 }
 
-/**
- * Whether a call of an sbd device can prove what it reports. Queries and unfencing claim no reset.
- * (spec/cluster/sbd-fencing.mu:30)
- */
+/** Whether a call of an sbd device can prove what it reports. Queries and unfencing claim no reset. */
 export function mayCallSbd(action: string, target: NodeId, sbdNodes: SortedSet<NodeId>): boolean {
   return among<string>(action, 'list', 'status', 'on') || has(sbdNodes, target)
 }

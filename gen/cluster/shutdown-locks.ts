@@ -45,10 +45,7 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const ShutdownLock$ = maker<ShutdownLock>('node', 'since')
 
-/**
- * The locks that apply now. One is recorded when the stop is planned, and applies once that stop has succeeded.
- * (spec/cluster/shutdown-locks.mu:19)
- */
+/** The locks that apply now. One is recorded when the stop is planned, and applies once that stop has succeeded. */
 export function locksInForce(
   cluster: Cluster,
   locks: SortedMap<string, ShutdownLock>,
@@ -70,7 +67,7 @@ export function locksInForce(
 
 /**
  * Passes the locks to the scheduler. Each is dated `cib.now`, so that the scheduler lets none expire: that time follows the clock of any
- * node that reports a result. (spec/cluster/shutdown-locks.mu:30)
+ * node that reports a result.
  */
 export function withLocks(cluster: Cluster, locks: SortedMap<string, ShutdownLock>): Cluster {
   let cluster2: Cluster = cluster
@@ -106,10 +103,7 @@ export function withLocks(cluster: Cluster, locks: SortedMap<string, ShutdownLoc
   return cluster2
 }
 
-/**
- * The locks that the scheduler has kept or made. One that `before` has already keeps its time.
- * (spec/cluster/shutdown-locks.mu:44)
- */
+/** The locks that the scheduler has kept or made. One that `before` has already keeps its time. */
 export function locksAfter(
   work: Work_,
   hosts: SortedMap<NodeId, number>,
@@ -142,21 +136,17 @@ export function locksAfter(
 
 /**
  * Whether a cleanup of a resource ends its lock. `namesLockNode` is `None` if the cleanup names no node, and then covers the online ones.
- * (spec/cluster/shutdown-locks.mu:59)
  */
 export function cleanupEndsLock(refresh: boolean, namesLockNode: boolean | null, isLockNodeOnline: boolean): boolean {
   return refresh && (namesLockNode ?? isLockNodeOnline)
 }
 
-/** Gives the new locks their time. (spec/cluster/shutdown-locks.mu:63) */
+/** Gives the new locks their time. */
 export function datedAt(locks: SortedMap<string, ShutdownLock>, now: number): SortedMap<string, ShutdownLock> {
   return mapValues(locks, lock => alter(lock, { since: lock.since ?? now }))
 }
 
-/**
- * The first second at which each lock has expired. Without `shutdown-lock-limit` none does.
- * (spec/cluster/shutdown-locks.mu:67)
- */
+/** The first second at which each lock has expired. Without `shutdown-lock-limit` none does. */
 export function expiriesOf(cib: Cib, locks: SortedMap<string, ShutdownLock>): SortedMap<string, number> {
   const seconds: number = size(locks) === 0 ? 0 : optionsOf(cib).shutdownLock ?? 0
   return mapOf<string, number>(
@@ -166,7 +156,6 @@ export function expiriesOf(cib: Cib, locks: SortedMap<string, ShutdownLock>): So
   )
 }
 
-/** spec/cluster/shutdown-locks.mu:72 */
 export function expiredAt(cib: Cib, locks: SortedMap<string, ShutdownLock>, now: number): SortedSet<string> {
   return setOf<string>(
     pairs(expiriesOf(cib, locks)).filter(([name2, expiry]) => expiry <= now).map(([name2, expiry]) => name2),

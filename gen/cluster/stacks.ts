@@ -39,6 +39,7 @@ import {
   type MessageQueued,
   MessageQueuedShape,
 } from '../cluster/messages.ts'
+import { $hashes } from '../hashes.ts'
 import { type PayloadQueued, PayloadQueuedShape } from '../totem/delivery-queue.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
@@ -76,41 +77,29 @@ export const controllers: string = 'muster-resources-4'
 /** The process id field of a multicast is 1 for a whole message, and `count * mostParts + index` for a fragment. */
 export const mostParts: number = 10000
 
-/**
- * Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes.
- * (spec/cluster/stacks.mu:34)
- */
+/** Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes. */
 export function written(word: CibWord): string {
   return external('cluster/stacks.written', word)
 }
 
-/** spec/cluster/stacks.mu:35 */
 export function read(body2: string): List<CibWord> {
   return external('cluster/stacks.read', body2)
 }
 
-/** spec/cluster/stacks.mu:36 */
 export function sizeOf(body2: string): number {
   return external('cluster/stacks.sizeOf', body2)
 }
 
-/**
- * The bytes from offset `from` up to `upTo`, or up to the end if that comes first.
- * (spec/cluster/stacks.mu:38)
- */
+/** The bytes from offset `from` up to `upTo`, or up to the end if that comes first. */
 export function cut(body2: string, from2: number, upTo: number): string {
   return external('cluster/stacks.cut', body2, from2, upTo)
 }
 
-/** spec/cluster/stacks.mu:39 */
 export function joined(parts: List<string>): string {
   return external('cluster/stacks.joined', parts)
 }
 
-/**
- * The machine whose durable state this message vouches for. Later messages may overtake it.
- * (spec/cluster/stacks.mu:51)
- */
+/** The machine whose durable state this message vouches for. Later messages may overtake it. */
 export function savedBefore(msg: CibWord): string | null {
   if (msg.kind === 'Noted') return 'Controller'
   if (msg.kind === 'SwitchOnConsent') return 'FenceScheduler'
@@ -168,7 +157,6 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/stacks.mu:73 */
 function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
   const { config, state } = x
   const owner = savedBefore(msg)
@@ -188,7 +176,6 @@ function onAnnounce(x: ControllerWordsWork, { word: msg }: Announce): void {
   }
 }
 
-/** spec/cluster/stacks.mu:82 */
 function onSaveEnded(x: ControllerWordsWork, { number: number2 }: SaveEnded): void {
   const { state } = x
   if (!x.asked(8, has(state.unsaved, number2))) return x.refuse(8) // another machine waits for it
@@ -196,13 +183,11 @@ function onSaveEnded(x: ControllerWordsWork, { number: number2 }: SaveEnded): vo
   state.unsaved = x.wrote(9, dropKeys(state.unsaved, setOf<number>([number2])))
 }
 
-/** spec/cluster/stacks.mu:103 */
 function onRegular(x: ControllerWordsWork): void {
   const { state } = x
   state.begun = x.wrote(10, emptyMap<NodeId, List<string>>())
 }
 
-/** spec/cluster/stacks.mu:104 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   // the message is not for the controllers' group
   if (!x.asked(11, payload.kind === 'GroupMcast')) return x.refuse(11)
@@ -217,7 +202,6 @@ function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): vo
   } else {}
 }
 
-/** spec/cluster/stacks.mu:113 */
 function onPayloadQueued(x: ControllerWordsWork, { payload }: PayloadQueued): void {
   if (!x.asked(14, payload.kind === 'GroupMcast')) return x.refuse(14) // it is no whole message of a controller
   if (payload.kind === 'GroupMcast') {
@@ -230,7 +214,6 @@ function onPayloadQueued(x: ControllerWordsWork, { payload }: PayloadQueued): vo
   } else {}
 }
 
-/** spec/cluster/stacks.mu:87 */
 function multicastMessage(x: ControllerWordsWork, msg: CibWord): void {
   const { config } = x
   const body2 = written(msg)
@@ -248,7 +231,6 @@ function multicastMessage(x: ControllerWordsWork, msg: CibWord): void {
   }
 }
 
-/** spec/cluster/stacks.mu:99 */
 function multicastBody(x: ControllerWordsWork, pid: number, body2: string): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -256,7 +238,7 @@ function multicastBody(x: ControllerWordsWork, pid: number, body2: string): void
   }))
 }
 
-/** Adds a fragment, and delivers the message after the last one. (spec/cluster/stacks.mu:119) */
+/** Adds a fragment, and delivers the message after the last one. */
 function assemble(x: ControllerWordsWork, body2: string, index: number, count: number, peer: NodeId): void {
   const { state } = x
   const before2 = index === 0 ? List.of<string>() : get(state.begun, peer) ?? List.of<string>()
@@ -271,7 +253,6 @@ function assemble(x: ControllerWordsWork, body2: string, index: number, count: n
   }
 }
 
-/** spec/cluster/stacks.mu:130 */
 function deliverBody(x: ControllerWordsWork, body2: string, peer: NodeId): void {
   for (const msg of read(body2).items) {
     x.emit(Announced$({ kind: 'Announced', word: msg, from: peer }))
@@ -327,7 +308,6 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
  * Carries the controllers' messages as CPG multicasts. A large message, such as a CIB, is fragmented, and takes the position of its
  * last fragment in the total order. If the ring ends before that, the message is lost, as any message may be in a membership change.
  * `WordsInParts` (cluster/models/fragmentation) checks that fragments of different messages are never combined (`neverMixed`).
- * (spec/cluster/stacks.mu:60)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState, {
   hears: Announce | SaveEnded | Regular | Deliver | PayloadQueued,
@@ -337,7 +317,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '7d232626d256bfd549a68a3c966e084e04a07e4a951109a93258bc69c5995643',
+  hash: $hashes['cluster/stacks.ControllerWords'],
   config: settings.fields,
   phases: [],
   state: rules.state,

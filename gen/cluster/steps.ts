@@ -74,7 +74,7 @@ import { durationValue } from '../policy/values.ts'
 const file = 'spec/cluster/steps.mu'
 const { itemAt, round, valueAt } = partialOps(file)
 
-/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:17) */
+/** The action of a step. `host` is a node's index in the CIB. */
 export type Deed =
   | Rec & { readonly kind: 'Passes' }
   | Rec & { readonly kind: 'Runs'; readonly host: number; readonly job: Job }
@@ -86,7 +86,7 @@ export type Deed =
 
 /**
  * `action` is the action's index in the transition, or -1 for a probe that the controller added. `after` holds the ids of the steps
- * that must finish first. (spec/cluster/steps.mu:35)
+ * that must finish first.
  */
 export type Step = Rec & {
   readonly deed: Deed
@@ -95,7 +95,7 @@ export type Step = Rec & {
   readonly begun: boolean
 }
 
-/** Identifies an action independently of its index. (spec/cluster/steps.mu:69) */
+/** Identifies an action independently of its index. */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
@@ -103,7 +103,6 @@ export type Identity = Rec & {
   readonly host: number | null
 }
 
-/** spec/cluster/steps.mu:162 */
 export type Placed = Rec & { readonly host: number; readonly name: string; readonly number: number | null }
 
 export const DeedShape: EnumShape = {
@@ -181,12 +180,11 @@ const Job$ = maker<Job>(
 /** The default timeout of an operation, in milliseconds. */
 export const defaultOperationTimeout: number = 20000
 
-/** spec/cluster/steps.mu:37 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn($delegated('cluster/steps.runScheduler', runScheduler, cib))
 }
 
-/** Runs the scheduler. (spec/cluster/steps.mu:40) */
+/** Runs the scheduler. */
 export function runScheduler(cib: Cib): Transition {
   return memoised(
     'cluster/steps.runScheduler',
@@ -197,7 +195,7 @@ export function runScheduler(cib: Cib): Transition {
   )
 }
 
-/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:43) */
+/** The steps of a transition by action index, without those that can never run. */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   const never2 = unrunnableActions(transition)
   return mapOf<number, Step>(
@@ -215,10 +213,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
   )
 }
 
-/**
- * The actions that wait, directly or indirectly, for an action that is not in the graph.
- * (spec/cluster/steps.mu:58)
- */
+/** The actions that wait, directly or indirectly, for an action that is not in the graph. */
 export function unrunnableActions(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
   let more: SortedSet<number> = setOf<number>(
@@ -239,7 +234,7 @@ export function unrunnableActions(transition: Transition): SortedSet<number> {
 
 /**
  * The steps renumbered in the order of their `Identity`, so that execution does not depend on the order in which the scheduler created
- * the actions. (spec/cluster/steps.mu:73)
+ * the actions.
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
@@ -259,7 +254,6 @@ export function canonicalSteps(transition: Transition): SortedMap<number, Step> 
   )
 }
 
-/** spec/cluster/steps.mu:80 */
 export function identityOf(work: Work_, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
@@ -274,7 +268,6 @@ export function identityOf(work: Work_, action: Action): Identity {
 /**
  * The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
  * still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
- * (spec/cluster/steps.mu:88)
  */
 export function unabortable(steps: SortedMap<number, Step>, work: Work_): SortedSet<number> {
   return setOf<number>(
@@ -286,10 +279,7 @@ export function unabortable(steps: SortedMap<number, Step>, work: Work_): Sorted
   )
 }
 
-/**
- * The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
- * (spec/cluster/steps.mu:98)
- */
+/** The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed. */
 export function withHostsRemapped(
   steps: SortedMap<number, Step>,
   moves: SortedMap<number, number>,
@@ -313,7 +303,6 @@ export function withHostsRemapped(
   return kept
 }
 
-/** spec/cluster/steps.mu:108 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -327,7 +316,6 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:113 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -337,7 +325,6 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:117 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
@@ -345,7 +332,6 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
 /**
  * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
  * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
- * (spec/cluster/steps.mu:121)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -369,7 +355,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
 
 /**
  * Orders each promotion after the demotions of its resource on other nodes. The scheduler, like Pacemaker's, omits that for a cloned group
- * of which only the first members are promoted. (spec/cluster/steps.mu:132)
+ * of which only the first members are promoted.
  */
 export function promotingAfterDemotions(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -405,7 +391,6 @@ export function promotingAfterDemotions(steps: SortedMap<number, Step>): SortedM
   return steps2
 }
 
-/** spec/cluster/steps.mu:141 */
 export function demotesElsewhere(step: Step, name2: string, host: number): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -418,7 +403,6 @@ export function demotesElsewhere(step: Step, name2: string, host: number): boole
 /**
  * The recurring monitors that expect a resource to run where the graph leaves it stopped. After a broken migration, the scheduler may
  * match two instances of an anonymous clone to the same resource on a node, and stop only one of them.
- * (spec/cluster/steps.mu:148)
  */
 export function monitorsOfStopped(steps: SortedMap<number, Step>): SortedSet<number> {
   let stopping: SortedSet<Placed> = emptySet<Placed>()
@@ -447,7 +431,7 @@ export function monitorsOfStopped(steps: SortedMap<number, Step>): SortedSet<num
   )
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:165) */
+/** The resource that a step probes, if it is a probe. */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -461,7 +445,7 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:171) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
@@ -474,7 +458,7 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
   return all
 }
 
-/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:182) */
+/** The steps `some`, and all steps that they wait for directly or indirectly. */
 export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
@@ -491,17 +475,13 @@ export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet
   return all
 }
 
-/**
- * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:195)
- */
+/** The steps `some` and all that they wait for, followed by the notifications that report their completion. */
 export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
   const kept = withPredecessors(steps, some)
   const reports = setOf<number>(pairs(steps).filter(([id, s]) => isPseudoOrPostNotification(s)).map(([id, s]) => id))
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:200 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -516,7 +496,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze` or `demote`. The
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
- * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:211)
+ * on an unfenced node outside the partition, so it is only stopped.
  */
 export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   const policy = work.options.policy
@@ -545,7 +525,6 @@ export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Wo
   )
 }
 
-/** spec/cluster/steps.mu:231 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
@@ -553,7 +532,6 @@ export function isDoubtful(outcomes: List<Outcome>): boolean {
 /**
  * The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
  * stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
- * (spec/cluster/steps.mu:235)
  */
 export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return keepPairs(
@@ -572,7 +550,6 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
 
 /**
  * Whether a stop replaces a failed action whose fail count has been cleared. Until then its `on-fail` may keep the resource stopped.
- * (spec/cluster/steps.mu:247)
  */
 export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): boolean {
   return steps.values.some(
@@ -586,14 +563,12 @@ export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): bo
   )
 }
 
-/** spec/cluster/steps.mu:253 */
 export function hasClearedFailure(entries: List<Outcome>): boolean {
   return entries.items.some(o => isActionEntry(o) && showsFailure(o)) && !entries.items.some(o2 => o2.latest)
 }
 
 /**
  * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped or unpromoted.
- * (spec/cluster/steps.mu:257)
  */
 export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): boolean {
   let names: SortedSet<string> = emptySet<string>()
@@ -627,7 +602,7 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
   )
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:278) */
+/** For each host, the action of the fencing step that has begun. */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -651,7 +626,6 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:288)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -672,7 +646,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:302)
+ * find a resource to stop.
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -686,7 +660,6 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:310 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -713,7 +686,7 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:332) */
+/** The name of the agent's action for a task. */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return taskStart
   if (task === 'Stop') return taskStop
@@ -726,7 +699,6 @@ export function agentActionOf(task: Task): string {
   return taskMonitor
 }
 
-/** spec/cluster/steps.mu:347 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   const resource = itemAt(work.resources, r, '348:18')
   const entry = itemAt(work.cib.resources, resource.entry, '349:15')
@@ -745,10 +717,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/**
- * The expected exit code of a monitor, according to its role. A probe expects a stopped resource.
- * (spec/cluster/steps.mu:366)
- */
+/** The expected exit code of a monitor, according to its role. A probe expects a stopped resource. */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
     return exitNotRunning
@@ -767,7 +736,6 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:377)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
@@ -787,7 +755,6 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:390)
  */
 export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
@@ -799,7 +766,6 @@ export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:396)
  */
 export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
@@ -810,7 +776,6 @@ export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
       : false)
 }
 
-/** spec/cluster/steps.mu:404 */
 export function startsAfterFailure(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
@@ -827,7 +792,6 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
- * (spec/cluster/steps.mu:411)
  */
 export function isOfPromotable(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
@@ -843,7 +807,6 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
 /**
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
- * (spec/cluster/steps.mu:420)
  */
 export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
@@ -857,7 +820,6 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-/** spec/cluster/steps.mu:425 */
 export function isFullyPromoted(work: Work_, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(

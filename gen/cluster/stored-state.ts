@@ -16,7 +16,6 @@ import { type Block, boolValue, emptyContext, merged } from '../policy/values.ts
 const file = 'spec/cluster/stored-state.mu'
 const { int, itemAt } = partialOps(file)
 
-/** spec/cluster/stored-state.mu:9 */
 export type DamageResponse = 'RejoinWithoutState' | 'RefuseToStart'
 
 export const DamageResponseShape: EnumShape = {
@@ -31,7 +30,7 @@ const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'de
 /**
  * A node without its state may reuse a ring id. Controllers tolerate that, since they compare digests as well as revisions (see
  * `ClusterLostDisk`), and it runs nothing until a member or the operator supplies a CIB (see `cluster/provenance`). The clients of a
- * node without resources may rely on unique ring ids. (spec/cluster/stored-state.mu:14)
+ * node without resources may rely on unique ring ids.
  */
 export function responseToDamage(runsResources: boolean): DamageResponse {
   return runsResources ? 'RejoinWithoutState' : 'RefuseToStart'
@@ -40,7 +39,7 @@ export function responseToDamage(runsResources: boolean): DamageResponse {
 /**
  * The configuration from format 1, which stored the controller's replica with its status. Only the configuration and standby carry over.
  * Ticket grants and the states of other nodes must not, and resources are probed anyway. `compiled` is its text compiled by this release.
- * The list of nodes is kept, since a dynamic nodelist changes it. (spec/cluster/stored-state.mu:19)
+ * The list of nodes is kept, since a dynamic nodelist changes it.
  */
 export function importedConfiguration(old: Replica, compiled: Cib): Configuration {
   const entries = old.cluster.cib.nodes
@@ -67,7 +66,6 @@ export function importedConfiguration(old: Replica, compiled: Cib): Configuratio
   })
 }
 
-/** spec/cluster/stored-state.mu:37 */
 export function withoutStatus(old: NodeEntry, compiled: Cib): NodeEntry {
   return alter(first(new List<NodeEntry>(compiled.nodes.items.filter(n => n.name === old.name))) ?? old, {
     transient: List.of<Block>(),

@@ -52,7 +52,6 @@ import { optionsOf } from '../policy/unpack/options.ts'
 const file = 'spec/cluster/ticket-loss.mu'
 const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/ticket-loss.mu:230 */
 export type RoleStep = Rec & {
   readonly host: number
   readonly name: string
@@ -74,7 +73,7 @@ export const RoleStepShape: RecordShape = {
 
 const RoleStep$ = maker<RoleStep>('host', 'name', 'number', 'task')
 
-/** The CIB's `rsc_ticket` constraints. (spec/cluster/ticket-loss.mu:17) */
+/** The CIB's `rsc_ticket` constraints. */
 export function dependencies(cib: Cib): List<Ticket> {
   let all: List<Ticket> = List.of<Ticket>()
   for (const constraint of cib.constraints.items) {
@@ -86,7 +85,7 @@ export function dependencies(cib: Cib): List<Ticket> {
   return all
 }
 
-/** The primitives to which a ticket constraint applies. (spec/cluster/ticket-loss.mu:26) */
+/** The primitives to which a ticket constraint applies. */
 export function dependents(cib: Cib, t: Ticket): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
@@ -95,7 +94,6 @@ export function dependents(cib: Cib, t: Ticket): SortedSet<string> {
   )
 }
 
-/** spec/cluster/ticket-loss.mu:33 */
 export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<string> {
   let names: SortedSet<string> = emptySet<string>()
   for (const t of tickets.items) {
@@ -104,7 +102,7 @@ export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<stri
   return names
 }
 
-/** The primitives that depend on a ticket that is not granted. (spec/cluster/ticket-loss.mu:39) */
+/** The primitives that depend on a ticket that is not granted. */
 export function withoutTicket(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
     cib,
@@ -114,7 +112,6 @@ export function withoutTicket(cib: Cib): SortedSet<string> {
 
 /**
  * The resources that have lost a ticket with `loss-policy=fence`. The fencing of their nodes cannot wait for a probe.
- * (spec/cluster/ticket-loss.mu:43)
  */
 export function underDeadman(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
@@ -123,7 +120,7 @@ export function underDeadman(cib: Cib): SortedSet<string> {
   )
 }
 
-/** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:47) */
+/** Whether a resource may be active although its ticket is not granted. */
 export function mayRunWithoutTicket(cib: Cib): boolean {
   const names = withoutTicket(cib)
   return size(names) !== 0 && cib.nodes.items.some(node => mayHave(node, names))
@@ -131,7 +128,7 @@ export function mayRunWithoutTicket(cib: Cib): boolean {
 
 /**
  * Whether one of these resources may be active on a node. An unclean absent node may run any resource, and a member may run any that
- * has not been probed there. (spec/cluster/ticket-loss.mu:54)
+ * has not been probed there.
  */
 export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
   const histories = new List<History>(nodeHistoryOf(node).histories.items.filter(h => has(names, h.name)))
@@ -147,7 +144,7 @@ export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
 
 /**
  * Treats each pending action as completed, with its resource in the higher of the roles before and after it. The scheduler then plans
- * the stops that will be needed. (spec/cluster/ticket-loss.mu:65)
+ * the stops that will be needed.
  */
 export function assumingActive(cib: Cib): Cib {
   return alter(cib, {
@@ -169,7 +166,6 @@ export function assumingActive(cib: Cib): Cib {
 /**
  * Records instances as promoted if their demotion has failed and their promoted role has lost a ticket with `loss-policy=fence`, so
  * that their nodes are fenced. The scheduler, like Pacemaker's, takes such an instance for unpromoted, and would wait for its stop.
- * (spec/cluster/ticket-loss.mu:80)
  */
 export function assumingPromoted(cib: Cib): Cib {
   const lost = new List<Ticket>(
@@ -213,7 +209,6 @@ export function assumingPromoted(cib: Cib): Cib {
   return alter(cib, { nodes })
 }
 
-/** spec/cluster/ticket-loss.mu:102 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
     outcomes.items.filter(o => o.status !== statusPending || o.task !== taskMonitor && isAction(o.task)).map(
@@ -231,7 +226,6 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 /**
  * The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
  * Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
- * (spec/cluster/ticket-loss.mu:116)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
@@ -255,10 +249,7 @@ export function urgentSteps(
   )
 }
 
-/**
- * The steps that need no fencing of an absent node, which a starting cluster still waits for.
- * (spec/cluster/ticket-loss.mu:125)
- */
+/** The steps that need no fencing of an absent node, which a starting cluster still waits for. */
 export function withoutStartupFencing(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return dropKeys(
     steps,
@@ -271,14 +262,12 @@ export function withoutStartupFencing(steps: SortedMap<number, Step>, cib: Cib):
 
 /**
  * Lets the fencing of members go ahead without that of absent nodes, after which the scheduler may have ordered it.
- * (spec/cluster/ticket-loss.mu:128)
  */
 export function fencingMembersFirst(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const absent = setOf<number>(pairs(steps).filter(([id, s]) => fencesAbsentNode(s, cib)).map(([id, s]) => id))
   return mapValues(steps, s2 => s2.deed.kind === 'Fences' ? alter(s2, { after: without(s2.after, absent) }) : s2)
 }
 
-/** spec/cluster/ticket-loss.mu:132 */
 export function fencesAbsentNode(step: Step, cib: Cib): boolean {
   const it = step.deed
   if (it.kind === 'Fences') {
@@ -288,10 +277,7 @@ export function fencesAbsentNode(step: Step, cib: Cib): boolean {
   return false
 }
 
-/**
- * Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`).
- * (spec/cluster/ticket-loss.mu:138)
- */
+/** Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`). */
 export function isUrgent(step: Step, names: SortedSet<string>): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -301,10 +287,7 @@ export function isUrgent(step: Step, names: SortedSet<string>): boolean {
   return other.kind === 'Fences'
 }
 
-/**
- * Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
- * (spec/cluster/ticket-loss.mu:144)
- */
+/** Whether a step is left to a later transition. `names` lists the resources that have lost their ticket. */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -334,7 +317,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding end of a role, and no dependent
- * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:158)
+ * resource that is active or unprobed.
  */
 export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -345,7 +328,6 @@ export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: s
 
 /**
  * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
- * (spec/cluster/ticket-loss.mu:165)
  */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
@@ -368,7 +350,6 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
  *
  * In a `gated` ring, a migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a
  * promoted role. The scheduler sees no conflict with an unpromoted instance, but its pending stop hides its role from `cluster/gate`.
- * (spec/cluster/ticket-loss.mu:182)
  */
 export function afterOpposites(
   given2: SortedMap<number, Step>,
@@ -421,7 +402,7 @@ export function afterOpposites(
 
 /**
  * Removes the starts and promotions of resources whose opposite may be active. The scheduler holds back only an inactive resource, and
- * would recover one whose probe has failed. (spec/cluster/ticket-loss.mu:204)
+ * would recover one whose probe has failed.
  */
 export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   let held: SortedSet<number> = emptySet<number>()
@@ -440,13 +421,13 @@ export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_
 
 /**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:216)
+ * that one.
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && endsAnyRole(steps)
 }
 
-/** The same for the fencing of a node, which implies the stops there. (spec/cluster/ticket-loss.mu:219) */
+/** The same for the fencing of a node, which implies the stops there. */
 export function handsOverByFencing(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 &&
     steps.values.some(s => s.deed.kind === 'Fences' && !given(s.deed, it => it.kind === 'Fences' && it.action === 'on'))
@@ -456,7 +437,6 @@ export function handsOverByFencing(work: Work_, steps: SortedMap<number, Step>):
  * Whether a resource is stopped or demoted, and does not regain that role on the same node. A restart must not count: the scheduler
  * can plan the same one in every transition, as Pacemaker's does behind a clone with an instance that cannot start. Waiting for a graph
  * without it would then restart that resource for ever. `RevokeBesideRestart` (cluster/models/settling) checks that.
- * (spec/cluster/ticket-loss.mu:225)
  */
 export function endsAnyRole(steps: SortedMap<number, Step>): boolean {
   const operations = setOf<RoleStep>(steps.values.map(s => roleStepOf(s)))
@@ -466,7 +446,6 @@ export function endsAnyRole(steps: SortedMap<number, Step>): boolean {
   )
 }
 
-/** spec/cluster/ticket-loss.mu:231 */
 export function roleStepOf(step: Step): RoleStep {
   const it = step.deed
   if (it.kind === 'Runs') {

@@ -12,18 +12,14 @@ import type { Rec, SortedSet } from '../../src/core/value.ts'
  * operators' requests from the other nodes to the member. `TicketMemberKnown` (cluster/models/ticket-members) checks `knownToAll`.
  */
 
-/** From the runtime: a member on this machine manages these tickets. (spec/cluster/ticket-members.mu:11) */
+/** From the runtime: a member on this machine manages these tickets. */
 export type MemberIntroduced = Rec & { readonly kind: 'MemberIntroduced'; readonly tickets: SortedSet<string> }
 
-/**
- * From an operator: the ticket no longer has a member. It has no effect while one is present.
- * (spec/cluster/ticket-members.mu:13)
- */
+/** From an operator: the ticket no longer has a member. It has no effect while one is present. */
 export type UnmanageTicket = Rec & { readonly kind: 'UnmanageTicket'; readonly ticket: string }
 
 /**
  * `CallMember` sends an operator's request to a host, and `MemberAnswered` is the result. A new ring loses both.
- * (spec/cluster/ticket-members.mu:16)
  */
 export type CallMember = Rec & {
   readonly kind: 'CallMember'
@@ -32,13 +28,9 @@ export type CallMember = Rec & {
   readonly request: string
 }
 
-/** spec/cluster/ticket-members.mu:17 */
 export type MemberAnswered = Rec & { readonly kind: 'MemberAnswered'; readonly id: number; readonly answer: string }
 
-/**
- * On the host, `MemberCalled` passes the request to the runtime, which answers with `AnswerCall`.
- * (spec/cluster/ticket-members.mu:19)
- */
+/** On the host, `MemberCalled` passes the request to the runtime, which answers with `AnswerCall`. */
 export type MemberCalled = Rec & {
   readonly kind: 'MemberCalled'
   readonly id: number
@@ -46,7 +38,6 @@ export type MemberCalled = Rec & {
   readonly request: string
 }
 
-/** spec/cluster/ticket-members.mu:20 */
 export type AnswerCall = Rec & {
   readonly kind: 'AnswerCall'
   readonly id: number

@@ -13,7 +13,6 @@ const { unmatched } = partialOps(file)
 
 /**
  * The facts on which an answer depends. `until` identifies the lease, `ring` is a sequence number, and `entry` is in `Cib.tickets`.
- * (spec/cluster/ticket-requests.mu:21)
  */
 export type TicketSituation = Rec & {
   readonly wanted: boolean | null
@@ -24,13 +23,10 @@ export type TicketSituation = Rec & {
   readonly entry: boolean | null
 }
 
-/** What an operator can do to a ticket without a member. (spec/cluster/ticket-requests.mu:31) */
+/** What an operator can do to a ticket without a member. */
 export type HandAction = 'GrantByHand' | 'RevokeByHand' | 'StandbyByHand' | 'ActivateByHand'
 
-/**
- * `OlderRing`: a node of an earlier release may host a member of which the others know nothing.
- * (spec/cluster/ticket-requests.mu:33)
- */
+/** `OlderRing`: a node of an earlier release may host a member of which the others know nothing. */
 export type HandDecision =
   | Rec & { readonly kind: 'OrderByHand'; readonly order: Order }
   | Rec & { readonly kind: 'ManagedByMember' }
@@ -84,7 +80,6 @@ const SetTicketStandby$ = maker<Order>('kind', 'ticket', 'on')
 
 /**
  * `validFor` is the remainder of the lease when the request arrives. A grant without a lease lasts while the cluster runs.
- * (spec/cluster/ticket-requests.mu:7)
  */
 export function ticketOrder(ticket: string, granted: boolean, standby: boolean, validFor: number | null): Order {
   if (validFor !== null) {
@@ -101,10 +96,7 @@ export function ticketOrder(ticket: string, granted: boolean, standby: boolean, 
   return unmatched('7:99')
 }
 
-/**
- * The ticket's entry in `Cib.tickets` after this request: whether it is on standby, or `None` if it is revoked.
- * (spec/cluster/ticket-requests.mu:14)
- */
+/** The ticket's entry in `Cib.tickets` after this request: whether it is on standby, or `None` if it is revoked. */
 export function entryAfter(order: Order): boolean | null {
   if (order.kind === 'LeaseTicket') {
     const { standby } = order
@@ -123,7 +115,6 @@ export function entryAfter(order: Order): boolean | null {
 
 /**
  * A member repeats its request every second. The ring need not order it again while nothing has changed since it took effect.
- * (spec/cluster/ticket-requests.mu:24)
  */
 export function isInEffect(now: TicketSituation, done2: TicketSituation | null): boolean {
   return same(done2, now) && now.entry === now.wanted
@@ -131,16 +122,12 @@ export function isInEffect(now: TicketSituation, done2: TicketSituation | null):
 
 /**
  * Whether the answer reports that the resources have stopped. `vacant` is the controller's entry for the ticket.
- * (spec/cluster/ticket-requests.mu:27)
  */
 export function answersStopped(order: Order, vacant: boolean | null): boolean | null {
   return entryAfter(order) === false ? null : vacant ?? false
 }
 
-/**
- * `isManaged` is from `cluster/ticket-members`. A lease proves a member too, also one of an earlier release.
- * (spec/cluster/ticket-requests.mu:36)
- */
+/** `isManaged` is from `cluster/ticket-members`. A lease proves a member too, also one of an earlier release. */
 export function decideByHand(
   ticket: string,
   action: HandAction,

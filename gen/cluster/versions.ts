@@ -19,6 +19,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type Announced, AnnouncedShape } from '../cluster/messages.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -46,14 +47,13 @@ import {
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:63) */
+/** A member uses another version. `None` means version 1 or 2. */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:65 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -202,14 +202,12 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:74 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:78 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -217,7 +215,6 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:82 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -249,7 +246,6 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:93 */
 function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): void {
   if (!x.asked(8, msg.kind === 'Offers')) return x.refuse(8) // the message shows no older version
   if (msg.kind === 'Offers') {
@@ -259,7 +255,6 @@ function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): vo
   } else {}
 }
 
-/** spec/cluster/versions.mu:97 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -296,7 +291,6 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:67 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver | Announced,
   emits: Incompatible | Multicast,
@@ -305,7 +299,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '3fe06e82bda451b42730a9e7ecb27ee9980157c492d3c265b5dd8cdb64bc4f10',
+  hash: $hashes['cluster/versions.Versions'],
   config: settings.fields,
   phases: [],
   state: rules.state,

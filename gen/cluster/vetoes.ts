@@ -17,7 +17,7 @@ import { taskPromote, taskStart } from '../policy/ocf.ts'
 const file = 'spec/cluster/vetoes.mu'
 const { itemAt, nested, unmatched } = partialOps(file)
 
-/** The veto on the named resource, or else on its nearest ancestor that has one. (spec/cluster/vetoes.mu:11) */
+/** The veto on the named resource, or else on its nearest ancestor that has one. */
 export function vetoOn(
   name2: string,
   resources: List<ResourceEntry>,
@@ -30,7 +30,6 @@ export function vetoOn(
   )
 }
 
-/** spec/cluster/vetoes.mu:14 */
 export function inheritedVeto(
   at2: number | null,
   resources: List<ResourceEntry>,
@@ -55,14 +54,12 @@ export function inheritedVeto(
   )
 }
 
-/** spec/cluster/vetoes.mu:20 */
 export function isSubjectToVeto(task: string): boolean {
   return task === taskStart || task === taskPromote
 }
 
 /**
  * A satellite receives the veto and the parameters with each operation. Without the parameters it can run no task at all.
- * (spec/cluster/vetoes.mu:23)
  */
 export function satelliteRefusal(task: string, hasParameters: boolean, veto: string | null): string | null {
   return !hasParameters ? 'its parameters did not arrive' : isSubjectToVeto(task) ? veto : null

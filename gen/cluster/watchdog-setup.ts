@@ -10,10 +10,7 @@ import type { Rec, SortedSet } from '../../src/core/value.ts'
 const file = 'spec/cluster/watchdog-setup.mu'
 const { int } = partialOps(file)
 
-/**
- * The settings of corosync.conf that affect quorum. `votes` holds the distinct values of `quorum_votes`.
- * (spec/cluster/watchdog-setup.mu:7)
- */
+/** The settings of corosync.conf that affect quorum. `votes` holds the distinct values of `quorum_votes`. */
 export type QuorumOptions = Rec & {
   readonly twoNode: boolean
   readonly autoTieBreaker: boolean
@@ -25,7 +22,6 @@ export type QuorumOptions = Rec & {
 
 /**
  * A device as sysfs describes it. Older kernels do not report `magicClose`. `seconds` is its timeout, if that is a whole number.
- * (spec/cluster/watchdog-setup.mu:27)
  */
 export type DeviceTraits = Rec & {
   readonly running: boolean
@@ -34,7 +30,6 @@ export type DeviceTraits = Rec & {
   readonly seconds: number | null
 }
 
-/** spec/cluster/watchdog-setup.mu:29 */
 export type DeviceDefect = 'AlreadyRunning' | 'Unstoppable' | 'NoMagicClose' | 'TimeoutTooShort'
 
 export const QuorumOptionsShape: RecordShape = {
@@ -77,17 +72,13 @@ export const DeviceDefectShape: EnumShape = {
 /** The minimum timeout, given that the device is fed once a second. */
 export const minTimeoutSeconds: number = 3
 
-/**
- * The lease covers the loss of a node, with two seconds for the heartbeats before and after.
- * (spec/cluster/watchdog-setup.mu:4)
- */
+/** The lease covers the loss of a node, with two seconds for the heartbeats before and after. */
 export function leaseFor(token: number, consensus: number): number {
   return int(int(token + consensus, '4:63') + 2000, '4:63')
 }
 
 /**
  * Names a configured option that can give quorum to half of the nodes or fewer. Their watchdogs would then reset them.
- * (spec/cluster/watchdog-setup.mu:17)
  */
 export function minorityOptionOf(options: QuorumOptions): string | null {
   return options.twoNode
@@ -101,7 +92,7 @@ export function minorityOptionOf(options: QuorumOptions): string | null {
                 : options.hasDevice ? 'a quorum device' : size(options.votes) > 1 ? 'unequal quorum_votes' : null
 }
 
-/** The reason why a device is unfit for fencing. (spec/cluster/watchdog-setup.mu:42) */
+/** The reason why a device is unfit for fencing. */
 export function defectOf(device: DeviceTraits): DeviceDefect | null {
   return device.running
     ? 'AlreadyRunning'

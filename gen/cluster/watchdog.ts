@@ -58,6 +58,7 @@ import {
   SynchronizedShape,
   ringNodesOf,
 } from '../cluster/messages.ts'
+import { $hashes } from '../hashes.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { durationValue, emptyContext, merged } from '../policy/values.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../totem/types.ts'
@@ -85,36 +86,28 @@ import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDo
 const file = 'spec/cluster/watchdog.mu'
 const { delay, div, int, valueAt } = partialOps(file)
 
-/**
- * Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success.
- * (spec/cluster/watchdog.mu:26)
- */
+/** Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success. */
 export type ArmWatchdog = Rec & { readonly kind: 'ArmWatchdog' }
 
-/** spec/cluster/watchdog.mu:27 */
 export type WatchdogArmed = Rec & { readonly kind: 'WatchdogArmed' }
 
-/** spec/cluster/watchdog.mu:28 */
 export type FeedWatchdog = Rec & { readonly kind: 'FeedWatchdog' }
 
-/** spec/cluster/watchdog.mu:29 */
 export type DisarmWatchdog = Rec & { readonly kind: 'DisarmWatchdog' }
 
 /**
  * This node has stopped feeding its watchdog: because it is to be `fenced`, or else because its lease has expired.
- * (spec/cluster/watchdog.mu:31)
  */
 export type WatchdogStarved = Rec & { readonly kind: 'WatchdogStarved'; readonly fenced: boolean }
 
 /**
  * The reason why a cluster does not use watchdogs. With `TwoNodes`, neither is a majority alone, so the loss of one would reset the
- * other. (spec/cluster/watchdog.mu:35)
+ * other.
  */
 export type Hindrance = 'NoTimeout' | 'NoFencing' | 'QuorumIgnored' | 'Maintenance' | 'TwoNodes'
 
 /**
  * The CIB's settings for watchdog fencing. `hosts` are its ring nodes. With a negative `timeout`, each node's own deadline is used.
- * (spec/cluster/watchdog.mu:37)
  */
 export type Terms = Rec & {
   readonly timeout: number
@@ -122,10 +115,7 @@ export type Terms = Rec & {
   readonly hindrance: Hindrance | null
 }
 
-/**
- * A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced.
- * (spec/cluster/watchdog.mu:187)
- */
+/** A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced. */
 export type Deadline = Rec & { readonly seq: number; readonly after: number }
 
 export const ArmWatchdogShape: RecordShape = { kind: 'record', name: 'ArmWatchdog', tag: true, fields: [] }
@@ -194,7 +184,6 @@ const SelfFencing$ = maker<SelfFencing>('kind', 'nodes')
 
 export const noWatchdogSettings: Terms = Terms$({ timeout: 0, hosts: emptySet<NodeId>(), hindrance: 'NoTimeout' })
 
-/** spec/cluster/watchdog.mu:40 */
 export function watchdogSettingsOf(cluster: Cluster): Terms {
   const given2 = merged(cluster.cib.settings, emptyContext)
   const timeout = durationValue(
@@ -218,18 +207,17 @@ export function watchdogSettingsOf(cluster: Cluster): Terms {
 /**
  * The longest time from the renewal of a lease to the reset. The device's timeout counts three times: the daemon may stall between its
  * decision and the write, Linux feeds the device once more when the daemon dies, and then the device runs out. A tenth is added for
- * drift. (spec/cluster/watchdog.mu:58)
+ * drift.
  */
 export function deadlineOf(lease: number, device: number): number {
   return div(int(int(lease + int(device * 3, '58:71'), '58:63') * 11, '58:62'), 10, '58:62')
 }
 
-/** Whether a node with this deadline can be fenced by its watchdog. (spec/cluster/watchdog.mu:61) */
+/** Whether a node with this deadline can be fenced by its watchdog. */
 export function fits(terms: Terms, deadline2: number): boolean {
   return terms.hindrance === null && (terms.timeout < 0 || deadline2 <= terms.timeout)
 }
 
-/** spec/cluster/watchdog.mu:63 */
 export function isMajority(some: SortedSet<NodeId>, terms: Terms): boolean {
   return 2 * size(intersect(some, terms.hosts)) > size(terms.hosts)
 }
@@ -325,13 +313,11 @@ function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogW
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:103 */
 function onSynchronized(x: WatchdogWork, { cluster }: Synchronized): void {
   const { state } = x
   state.terms = x.wrote(6, watchdogSettingsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:104 */
 function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   const { state } = x
   // it does not concern watchdogs
@@ -340,7 +326,6 @@ function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:109 */
 function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
   const { state } = x
   state.current = x.wrote(9, ring)
@@ -351,20 +336,17 @@ function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
 
 /**
  * Announces the deadline on the new ring before the controllers' reports, on which `WatchdogWitness` drops those of earlier rings.
- * (spec/cluster/watchdog.mu:116)
  */
 function onSyncDone(x: WatchdogWork): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:117 */
 function onServing(x: WatchdogWork, { quorate }: Serving): void {
   const { state } = x
   state.serving = x.wrote(13, quorate)
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:132 */
 function onBeat(x: WatchdogWork): void {
   const { config, state } = x
   if (x.asked(14, state.phase === 'Armed')) {
@@ -378,7 +360,6 @@ function onBeat(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:139 */
 function onHeld(x: WatchdogWork): void {
   const { state } = x
   if (x.asked(17, state.phase === 'Armed')) {
@@ -386,7 +367,6 @@ function onHeld(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:144 */
 function onAnnounced(x: WatchdogWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   // the message is for another machine or node, or from an earlier ring
@@ -413,7 +393,6 @@ function onAnnounced(x: WatchdogWork, { word: msg, from: from2 }: Announced): vo
   } else {}
 }
 
-/** spec/cluster/watchdog.mu:156 */
 function onWatchdogArmed(x: WatchdogWork): void {
   const { state } = x
   if (!x.asked(26, state.phase === 'Disarmed')) return x.refuse(26) // the device is already armed
@@ -427,7 +406,6 @@ function onWatchdogArmed(x: WatchdogWork): void {
 
 /**
  * A node that leaves resources running must retract its deadline before it disarms. Without quorum it cannot, and is reset.
- * (spec/cluster/watchdog.mu:168)
  */
 function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
   const { state } = x
@@ -440,7 +418,6 @@ function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
 
 /**
  * This node is asked to fence itself, and stops feeding the device. The others then lose it, and wait as for any lost node.
- * (spec/cluster/watchdog.mu:175)
  */
 function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   const { self, state } = x
@@ -453,7 +430,6 @@ function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:122 */
 function heartbeat(x: WatchdogWork): void {
   const { config, state } = x
   if (!x.asked(0, state.phase !== 'Disarmed' || useful(x) && state.serving)) return // there is nothing to renew
@@ -470,7 +446,6 @@ function heartbeat(x: WatchdogWork): void {
   }))
 }
 
-/** spec/cluster/watchdog.mu:161 */
 function disarm(x: WatchdogWork): void {
   const { state } = x
   if (!x.asked(4, state.phase === 'Armed')) return // the device is disarmed, or must reset this node
@@ -478,18 +453,17 @@ function disarm(x: WatchdogWork): void {
   x.emit(DisarmWatchdog$({ kind: 'DisarmWatchdog' }))
 }
 
-/** spec/cluster/watchdog.mu:97 */
 function deadline({ config }: WatchdogGiven): number {
   return deadlineOf(config.lease, config.device)
 }
 
-/** Whether this node should have its watchdog armed. (spec/cluster/watchdog.mu:99) */
+/** Whether this node should have its watchdog armed. */
 function useful(x: WatchdogReading): boolean {
   const { self, state } = x
   return fits(state.terms, deadline(x)) && has(state.terms.hosts, self) && !state.leaving
 }
 
-/** The members that have acknowledged every heartbeat. (spec/cluster/watchdog.mu:101) */
+/** The members that have acknowledged every heartbeat. */
 function answered({ state }: WatchdogReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.owed).filter(([n, count]) => count === 0).map(([n, count]) => n))
 }
@@ -558,7 +532,7 @@ const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
   draft: (before, write) => produce<WatchdogState, Open<WatchdogState>>(before, write),
 }
 
-/** Renews this node's lease and feeds its device. (spec/cluster/watchdog.mu:66) */
+/** Renews this node's lease and feeds its device. */
 export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   hears: Synchronized
     | Reconfigured
@@ -575,7 +549,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: 'fc8a9301a2da5657b44680bfc31787f1ecbc1566f6487584a620f3d3546d5001',
+  hash: $hashes['cluster/watchdog.Watchdog'],
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -682,20 +656,17 @@ function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:209 */
 function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
   const { state } = x
   state.rules = x.wrote(2, watchdogSettingsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:210 */
 function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.rules = x.wrote(3, watchdogSettingsOf(cluster))
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:214 */
 function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: Regular): void {
   const { state } = x
   for (const node of state.rules.hosts.items) {
@@ -708,7 +679,6 @@ function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: R
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:222 */
 function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving): void {
   const { state } = x
   state.decisive = x.wrote(8, quorate)
@@ -719,7 +689,6 @@ function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:239 */
 function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitReset): void {
   const { self, state } = x
   if (!x.asked(10, node !== self)) return x.refuse(10) // the target is this node
@@ -735,13 +704,11 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
   }))
 }
 
-/** spec/cluster/watchdog.mu:244 */
 function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
   const { state } = x
   x.emit(Announce$({ kind: 'Announce', word: Waited$({ kind: 'Waited', ring: state.installed, node }) }))
 }
 
-/** spec/cluster/watchdog.mu:246 */
 function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -801,7 +768,6 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word: msg, from:
 /**
  * Determines the nodes that this node can fence by watchdog: itself, and absent nodes if the ring is a quorate majority. Another
  * member keeps renewing its lease, so it can only reset itself, when its own turn to fence comes.
- * (spec/cluster/watchdog.mu:231)
  */
 function recount(x: WatchdogWitnessWork): void {
   const { self, state } = x
@@ -867,10 +833,7 @@ const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState>
   draft: (before, write) => produce<WatchdogWitnessState, Open<WatchdogWitnessState>>(before, write),
 }
 
-/**
- * Acknowledges heartbeats, and waits for the reset of lost nodes. It runs on every member, and needs no device.
- * (spec/cluster/watchdog.mu:190)
- */
+/** Acknowledges heartbeats, and waits for the reset of lost nodes. It runs on every member, and needs no device. */
 export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessState, {
   hears: Synchronized | Reconfigured | Regular | Serving | AwaitReset | Announced,
   emits: SelfFencing | Announce | ResetOver,
@@ -879,7 +842,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: '633488780bf7a215956f72ab9fd14bbe461db9f961423fa0554db340de27b935',
+  hash: $hashes['cluster/watchdog.WatchdogWitness'],
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,

@@ -19,6 +19,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -48,14 +49,12 @@ const { delay } = partialOps(file)
 
 /**
  * The modes of corosync_cfg_try_shutdown(3). Trackers can veto a `Vetoable` shutdown, are asked but cannot veto with `Regardless`, and
- * are not asked with `Immediate`. (spec/corosync/cfg.mu:17)
+ * are not asked with `Immediate`.
  */
 export type ShutdownMode = 'Vetoable' | 'Regardless' | 'Immediate'
 
-/** spec/corosync/cfg.mu:19 */
 export type CfgCall = 'KillCall' | 'ReloadCall' | 'ShutdownCall' | 'ReplyCall'
 
-/** spec/corosync/cfg.mu:20 */
 export type CfgResult =
   | 'CfgOk'
   | 'NoSuchMember'
@@ -65,7 +64,7 @@ export type CfgResult =
   | 'AlreadyProposed'
   | 'NothingProposed'
 
-/** From a client. Each is answered once, unless the client disconnects first. (spec/corosync/cfg.mu:23) */
+/** From a client. Each is answered once, unless the client disconnects first. */
 export type AskKill = Rec & {
   readonly kind: 'AskKill'
   readonly client: number
@@ -73,10 +72,8 @@ export type AskKill = Rec & {
   readonly reason: string
 }
 
-/** spec/corosync/cfg.mu:24 */
 export type AskReload = Rec & { readonly kind: 'AskReload'; readonly client: number }
 
-/** spec/corosync/cfg.mu:25 */
 export type AskShutdown = Rec & {
   readonly kind: 'AskShutdown'
   readonly client: number
@@ -84,14 +81,12 @@ export type AskShutdown = Rec & {
   readonly timeout: number
 }
 
-/** spec/corosync/cfg.mu:26 */
 export type ReplyToShutdown = Rec & {
   readonly kind: 'ReplyToShutdown'
   readonly client: number
   readonly agrees: boolean
 }
 
-/** spec/corosync/cfg.mu:27 */
 export type CfgAnswered = Rec & {
   readonly kind: 'CfgAnswered'
   readonly client: number
@@ -101,17 +96,14 @@ export type CfgAnswered = Rec & {
 
 /**
  * From a client: start or stop consulting it before a shutdown. `CfgClientGone` reports that it has disconnected.
- * (spec/corosync/cfg.mu:30)
  */
 export type TrackShutdowns = Rec & { readonly kind: 'TrackShutdowns'; readonly client: number }
 
-/** spec/corosync/cfg.mu:31 */
 export type UntrackShutdowns = Rec & { readonly kind: 'UntrackShutdowns'; readonly client: number }
 
-/** spec/corosync/cfg.mu:32 */
 export type CfgClientGone = Rec & { readonly kind: 'CfgClientGone'; readonly client: number }
 
-/** To a tracker. (spec/corosync/cfg.mu:34) */
+/** To a tracker. */
 export type ShutdownProposed = Rec & {
   readonly kind: 'ShutdownProposed'
   readonly client: number
@@ -120,7 +112,6 @@ export type ShutdownProposed = Rec & {
 
 /**
  * To the host: reload the configuration. The host answers with `ReloadEnded` if a local client waits for the result.
- * (spec/corosync/cfg.mu:37)
  */
 export type ReloadOrdered = Rec & {
   readonly kind: 'ReloadOrdered'
@@ -128,32 +119,27 @@ export type ReloadOrdered = Rec & {
   readonly client: number | null
 }
 
-/** spec/corosync/cfg.mu:38 */
 export type ReloadEnded = Rec & { readonly kind: 'ReloadEnded'; readonly client: number; readonly succeeded: boolean }
 
-/** To the host: encrypt with the key that the last reload read. (spec/corosync/cfg.mu:40) */
+/** To the host: encrypt with the key that the last reload read. */
 export type KeyChangeOrdered = Rec & { readonly kind: 'KeyChangeOrdered' }
 
-/**
- * To the host: exit at once, without leaving the ring, so that the others treat this node as lost.
- * (spec/corosync/cfg.mu:42)
- */
+/** To the host: exit at once, without leaving the ring, so that the others treat this node as lost. */
 export type KillOrdered = Rec & { readonly kind: 'KillOrdered'; readonly from: NodeId; readonly reason: string }
 
-/** To the host: stop as on SIGTERM. (spec/corosync/cfg.mu:44) */
+/** To the host: stop as on SIGTERM. */
 export type ShutdownOrdered = Rec & { readonly kind: 'ShutdownOrdered' }
 
-/** To the operator. (spec/corosync/cfg.mu:46) */
+/** To the operator. */
 export type ShutdownAnnounced = Rec & { readonly kind: 'ShutdownAnnounced'; readonly node: NodeId }
 
-/** spec/corosync/cfg.mu:47 */
 export type ShutdownVetoed = Rec & {
   readonly kind: 'ShutdownVetoed'
   readonly refused: number
   readonly silent: number
 }
 
-/** A shutdown that waits for the replies of the `silent` trackers. (spec/corosync/cfg.mu:50) */
+/** A shutdown that waits for the replies of the `silent` trackers. */
 export type ShutdownProposal = Rec & {
   readonly client: number
   readonly mode: ShutdownMode
@@ -412,13 +398,11 @@ function react(name: string): Reaction<CfgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/cfg.mu:68 */
 function onRegular(x: CfgWork, { members }: Regular): void {
   const { state } = x
   state.joined = x.wrote(8, members)
 }
 
-/** spec/corosync/cfg.mu:70 */
 function onDeliver(x: CfgWork, { payload, from: peer }: Deliver): void {
   const { self, state } = x
   if (payload.kind === 'KillNode') {
@@ -446,7 +430,6 @@ function onDeliver(x: CfgWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/corosync/cfg.mu:90 */
 function onAskKill(x: CfgWork, { client, node, reason }: AskKill): void {
   const { state } = x
   x.emit(CfgAnswered$({
@@ -462,7 +445,6 @@ function onAskKill(x: CfgWork, { client, node, reason }: AskKill): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: KillNode$({ kind: 'KillNode', node, reason }) }))
 }
 
-/** spec/corosync/cfg.mu:98 */
 function onAskReload(x: CfgWork, { client }: AskReload): void {
   const { state } = x
   if (x.asked(18, size(state.reloaders) < mostReloads)) {
@@ -473,7 +455,6 @@ function onAskReload(x: CfgWork, { client }: AskReload): void {
   }
 }
 
-/** spec/corosync/cfg.mu:106 */
 function onReloadEnded(x: CfgWork, { client, succeeded }: ReloadEnded): void {
   x.emit(CfgAnswered$({
     kind: 'CfgAnswered',
@@ -483,7 +464,6 @@ function onReloadEnded(x: CfgWork, { client, succeeded }: ReloadEnded): void {
   }))
 }
 
-/** spec/corosync/cfg.mu:112 */
 function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void {
   const { state } = x
   if (x.asked(20, mode === 'Immediate')) {
@@ -500,7 +480,6 @@ function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void
   }
 }
 
-/** spec/corosync/cfg.mu:125 */
 function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
   const { state } = x
   if (!x.asked(22, !has(state.trackers, client))) return x.refuse(22) // it tracks already
@@ -514,10 +493,7 @@ function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
   } else {}
 }
 
-/**
- * Unlike in corosync, only a tracker's first reply counts: a second one cannot stand in for another tracker's.
- * (spec/corosync/cfg.mu:134)
- */
+/** Unlike in corosync, only a tracker's first reply counts: a second one cannot stand in for another tracker's. */
 function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): void {
   const { state } = x
   x.emit(CfgAnswered$({
@@ -535,12 +511,10 @@ function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): voi
   } else {}
 }
 
-/** spec/corosync/cfg.mu:141 */
 function onUntrackShutdowns(x: CfgWork, { client }: UntrackShutdowns): void {
   untrack(x, client)
 }
 
-/** spec/corosync/cfg.mu:142 */
 function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   const { state } = x
   const open = state.proposal
@@ -559,7 +533,7 @@ function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   untrack(x, client)
 }
 
-/** A tracker that does not reply in time counts as a veto. (spec/corosync/cfg.mu:158) */
+/** A tracker that does not reply in time counts as a veto. */
 function onReplies(x: CfgWork): void {
   const { state } = x
   if (!x.asked(30, state.proposal !== null)) return x.refuse(30) // it is cancelled with the proposal
@@ -569,7 +543,7 @@ function onReplies(x: CfgWork): void {
   } else {}
 }
 
-/** A client that stops tracking has no objection, even if it had refused. (spec/corosync/cfg.mu:151) */
+/** A client that stops tracking has no objection, even if it had refused. */
 function untrack(x: CfgWork, client: number): void {
   const { state } = x
   state.trackers = x.wrote(0, without(state.trackers, setOf<number>([client])))
@@ -586,7 +560,7 @@ function untrack(x: CfgWork, client: number): void {
   } else {}
 }
 
-/** Stores the proposal, and decides it once every tracker has replied. (spec/corosync/cfg.mu:164) */
+/** Stores the proposal, and decides it once every tracker has replied. */
 function review(x: CfgWork, open: ShutdownProposal): void {
   const { state } = x
   state.proposal = x.wrote(2, open)
@@ -595,7 +569,6 @@ function review(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/corosync/cfg.mu:169 */
 function decide(x: CfgWork, open: ShutdownProposal): void {
   withdraw(x)
   if (x.asked(4, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
@@ -606,7 +579,6 @@ function decide(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/corosync/cfg.mu:179 */
 function withdraw(x: CfgWork): void {
   const { state } = x
   state.proposal = x.wrote(5, null)
@@ -615,7 +587,6 @@ function withdraw(x: CfgWork): void {
 
 /**
  * Multicasts `ShutdownNode`. The node stops only when that message is delivered, so that the other members can log why it leaves.
- * (spec/corosync/cfg.mu:185)
  */
 function depart(x: CfgWork, client: number): void {
   const { state } = x
@@ -679,7 +650,6 @@ const rules: Rules<CfgConfig, CfgState> = {
   draft: (before, write) => produce<CfgState, Open<CfgState>>(before, write),
 }
 
-/** spec/corosync/cfg.mu:55 */
 export const Cfg: Machine<CfgConfig, CfgState, {
   hears: Regular
     | Deliver
@@ -705,7 +675,7 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   kind: 'machine',
   name: 'Cfg',
   module: 'corosync/cfg',
-  hash: 'd17d76c4374a7b376c88371a0ccc8bf609aca8fbdc7ee6f68e9f28872cc18fe9',
+  hash: $hashes['corosync/cfg.Cfg'],
   config: settings.fields,
   phases: [],
   state: rules.state,

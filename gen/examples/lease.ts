@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 
 /**
  * Leases under clocks that drift (Gray and Cheriton, "Leases", 1989). A lender grants the lease to one borrower at a time, and grants
@@ -26,13 +27,11 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 
 const file = 'spec/examples/lease.mu'
 
-/** spec/examples/lease.mu:5 */
 export type Ask = Rec & { readonly kind: 'Ask' }
 
-/** spec/examples/lease.mu:6 */
 export type Lease = Rec & { readonly kind: 'Lease' }
 
-/** An input from the environment: a borrower needs the lease. (spec/examples/lease.mu:8) */
+/** An input from the environment: a borrower needs the lease. */
 export type Want = Rec & { readonly kind: 'Want' }
 
 export const AskShape: RecordShape = { kind: 'record', name: 'Ask', tag: true, fields: [] }
@@ -93,7 +92,6 @@ function reactOfLender(name: string, phase: LenderPhase): Reaction<LenderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/examples/lease.mu:17 */
 function onAsk(x: LenderWork, borrower: NodeId): void {
   const { config } = x
   x.become(0, 'Lent')
@@ -101,7 +99,6 @@ function onAsk(x: LenderWork, borrower: NodeId): void {
   x.send(Lease$({ kind: 'Lease' }), borrower)
 }
 
-/** spec/examples/lease.mu:23 */
 function onEnds(x: LenderWork): void {
   x.become(1, 'Free')
 }
@@ -126,12 +123,11 @@ const rulesOfLender: Rules<LenderConfig, LenderState> = {
   draft: (before, write) => produce<LenderState, Open<LenderState>>(before, write),
 }
 
-/** spec/examples/lease.mu:10 */
 export const Lender: Machine<LenderConfig, LenderState, { hears: never, emits: never, messages: Ask | Lease }> = {
   kind: 'machine',
   name: 'Lender',
   module: 'examples/lease',
-  hash: 'ad5ec5be43b4b5775a95b60f3fbff87d668b9ec83a29a69f59b6e2d8256ea9b7',
+  hash: $hashes['examples/lease.Lender'],
   config: settingsOfLender.fields,
   phases: ['Free', 'Lent'],
   state: rulesOfLender.state,
@@ -201,7 +197,6 @@ function reactOfBorrower(name: string, phase: BorrowerPhase): Reaction<BorrowerW
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/examples/lease.mu:35 */
 function onWant(x: BorrowerWork): void {
   const { config } = x
   x.become(0, 'Asking')
@@ -209,12 +204,10 @@ function onWant(x: BorrowerWork): void {
   x.send(Ask$({ kind: 'Ask' }), config.lender)
 }
 
-/** spec/examples/lease.mu:41 */
 function onLease(x: BorrowerWork): void {
   x.become(1, 'Acting')
 }
 
-/** spec/examples/lease.mu:43 */
 function onEndsOfBorrower(x: BorrowerWork): void {
   x.become(2, 'Idle')
 }
@@ -241,12 +234,11 @@ const rulesOfBorrower: Rules<BorrowerConfig, BorrowerState> = {
   draft: (before, write) => produce<BorrowerState, Open<BorrowerState>>(before, write),
 }
 
-/** spec/examples/lease.mu:27 */
 export const Borrower: Machine<BorrowerConfig, BorrowerState, { hears: Want, emits: never, messages: Lease | Ask }> = {
   kind: 'machine',
   name: 'Borrower',
   module: 'examples/lease',
-  hash: '6e59871d6167ea6011871a6c1c95f98955a0b1b8e3e9a6d17d9ad1fa9c4f592d',
+  hash: $hashes['examples/lease.Borrower'],
   config: settingsOfBorrower.fields,
   phases: ['Idle', 'Asking', 'Acting'],
   state: rulesOfBorrower.state,

@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 
 /**
  * Raft's leader election (Ongaro and Ousterhout, section 5.2) over a network that loses, duplicates and reorders.
@@ -26,16 +27,13 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 const file = 'spec/examples/raft.mu'
 const { int } = partialOps(file)
 
-/** spec/examples/raft.mu:3 */
 export type RequestVote = Rec & { readonly kind: 'RequestVote'; readonly term: number }
 
-/** spec/examples/raft.mu:4 */
 export type Vote = Rec & { readonly kind: 'Vote'; readonly term: number }
 
-/** spec/examples/raft.mu:5 */
 export type Heartbeat = Rec & { readonly kind: 'Heartbeat'; readonly term: number }
 
-/** An input from the environment: the election timeout expires. (spec/examples/raft.mu:7) */
+/** An input from the environment: the election timeout expires. */
 export type ElectionTimeout = Rec & { readonly kind: 'ElectionTimeout' }
 
 export const RequestVoteShape: RecordShape = {
@@ -132,7 +130,6 @@ function react(name: string, phase: RaftPhase): Reaction<RaftWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/examples/raft.mu:24 */
 function onElectionTimeout(x: RaftWork): void {
   const { config, self, state } = x
   if (!x.asked(4, state.term < config.terms)) return x.refuse(4) // the last term of this model
@@ -143,7 +140,6 @@ function onElectionTimeout(x: RaftWork): void {
   x.send(RequestVote$({ kind: 'RequestVote', term: state.term }), without(config.peers, setOf<NodeId>([self])))
 }
 
-/** spec/examples/raft.mu:42 */
 function onRequestVote(x: RaftWork, { term: asked }: RequestVote, peer: NodeId): void {
   const { state } = x
   follow(x, asked)
@@ -153,7 +149,6 @@ function onRequestVote(x: RaftWork, { term: asked }: RequestVote, peer: NodeId):
   }
 }
 
-/** spec/examples/raft.mu:49 */
 function onVote(x: RaftWork, { term: given2 }: Vote, peer: NodeId): void {
   const { config, self, state } = x
   if (x.asked(11, state.phase === 'Candidate' && given2 === state.term)) {
@@ -165,7 +160,6 @@ function onVote(x: RaftWork, { term: given2 }: Vote, peer: NodeId): void {
   }
 }
 
-/** spec/examples/raft.mu:58 */
 function onHeartbeat(x: RaftWork, { term: theirs }: Heartbeat): void {
   const { state } = x
   follow(x, theirs)
@@ -174,7 +168,6 @@ function onHeartbeat(x: RaftWork, { term: theirs }: Heartbeat): void {
   }
 }
 
-/** spec/examples/raft.mu:34 */
 function follow(x: RaftWork, newer: number): void {
   const { state } = x
   if (x.asked(0, newer > state.term)) {
@@ -224,7 +217,6 @@ const rules: Rules<RaftConfig, RaftState> = {
   draft: (before, write) => produce<RaftState, Open<RaftState>>(before, write),
 }
 
-/** spec/examples/raft.mu:9 */
 export const Raft: Machine<RaftConfig, RaftState, {
   hears: ElectionTimeout,
   emits: never,
@@ -233,7 +225,7 @@ export const Raft: Machine<RaftConfig, RaftState, {
   kind: 'machine',
   name: 'Raft',
   module: 'examples/raft',
-  hash: '8ebb585446b8026f18babfab2cc1b83e2648335388af49614390bdc6e9acb863',
+  hash: $hashes['examples/raft.Raft'],
   config: settings.fields,
   phases: ['Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 
 /**
  * Distributed snapshots (Chandy and Lamport, 1985). Banks pay each other coins over FIFO channels, and any bank may start a snapshot.
@@ -27,16 +28,13 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 const file = 'spec/examples/snapshot.mu'
 const { int } = partialOps(file)
 
-/** spec/examples/snapshot.mu:4 */
 export type Coin = Rec & { readonly kind: 'Coin' }
 
-/** spec/examples/snapshot.mu:5 */
 export type Marker = Rec & { readonly kind: 'Marker' }
 
-/** Inputs from the environment. (spec/examples/snapshot.mu:7) */
+/** Inputs from the environment. */
 export type Pay = Rec & { readonly kind: 'Pay'; readonly payee: NodeId }
 
-/** spec/examples/snapshot.mu:8 */
 export type TakeSnapshot = Rec & { readonly kind: 'TakeSnapshot' }
 
 export const CoinShape: RecordShape = { kind: 'record', name: 'Coin', tag: true, fields: [] }
@@ -105,7 +103,6 @@ function react(name: string): Reaction<BankWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/examples/snapshot.mu:31 */
 function onPay(x: BankWork, { payee }: Pay): void {
   const { self, state } = x
   if (!x.asked(2, state.coins > 0 && payee !== self)) return x.refuse(2) // nothing to pay
@@ -113,7 +110,6 @@ function onPay(x: BankWork, { payee }: Pay): void {
   x.send(Coin$({ kind: 'Coin' }), payee)
 }
 
-/** spec/examples/snapshot.mu:36 */
 function onCoin(x: BankWork, payer: NodeId): void {
   const { state } = x
   state.coins = x.wrote(4, int(state.coins + 1, '37:14'))
@@ -122,14 +118,12 @@ function onCoin(x: BankWork, payer: NodeId): void {
   }
 }
 
-/** spec/examples/snapshot.mu:40 */
 function onTakeSnapshot(x: BankWork): void {
   const { state } = x
   if (!x.asked(7, state.recorded === null)) return x.refuse(7) // it has recorded its state
   record(x)
 }
 
-/** spec/examples/snapshot.mu:44 */
 function onMarker(x: BankWork, peer: NodeId): void {
   const { state } = x
   if (x.asked(8, state.recorded === null)) {
@@ -138,7 +132,6 @@ function onMarker(x: BankWork, peer: NodeId): void {
   state.recording = x.wrote(9, without(state.recording, setOf<NodeId>([peer])))
 }
 
-/** spec/examples/snapshot.mu:25 */
 function record(x: BankWork): void {
   const { config, self, state } = x
   state.recorded = x.wrote(0, state.coins)
@@ -146,12 +139,10 @@ function record(x: BankWork): void {
   x.send(Marker$({ kind: 'Marker' }), state.recording)
 }
 
-/** spec/examples/snapshot.mu:22 */
 function finished({ state }: BankReading): boolean {
   return state.recorded !== null && size(state.recording) === 0
 }
 
-/** spec/examples/snapshot.mu:23 */
 function counted({ state }: BankReading): number {
   return int((state.recorded ?? 0) + state.inTransit, '23:23')
 }
@@ -189,7 +180,6 @@ const rules: Rules<BankConfig, BankState> = {
   draft: (before, write) => produce<BankState, Open<BankState>>(before, write),
 }
 
-/** spec/examples/snapshot.mu:10 */
 export const Bank: Machine<BankConfig, BankState, {
   hears: Pay | TakeSnapshot,
   emits: never,
@@ -198,7 +188,7 @@ export const Bank: Machine<BankConfig, BankState, {
   kind: 'machine',
   name: 'Bank',
   module: 'examples/snapshot',
-  hash: 'ccd769fb551b2367df1763cb1b6ea1e0abc226b6e30f57b7c7cb4e6c2e33a5b1',
+  hash: $hashes['examples/snapshot.Bank'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -18,6 +18,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 
 /**
  * Transaction commit, the problem that two-phase commit solves, as in "Consensus on Transaction Commit" (Gray and Lamport).
@@ -26,13 +27,10 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 const file = 'spec/examples/transaction-commit.mu'
 const { valueAt } = partialOps(file)
 
-/** spec/examples/transaction-commit.mu:5 */
 export type Outcome = 'Undecided' | 'Willing' | 'Done' | 'Undone'
 
-/** spec/examples/transaction-commit.mu:7 */
 export type Consent = Rec & { readonly kind: 'Consent'; readonly resource: NodeId }
 
-/** spec/examples/transaction-commit.mu:8 */
 export type Decide = Rec & { readonly kind: 'Decide'; readonly resource: NodeId; readonly commits: boolean }
 
 export const OutcomeShape: EnumShape = {
@@ -101,7 +99,6 @@ function react(name: string): Reaction<TransactionWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/examples/transaction-commit.mu:18 */
 function onConsent(x: TransactionWork, { resource }: Consent): void {
   const { state } = x
   // no longer working
@@ -109,7 +106,6 @@ function onConsent(x: TransactionWork, { resource }: Consent): void {
   state.outcomes = x.wrote(1, put(state.outcomes, resource, 'Willing'))
 }
 
-/** spec/examples/transaction-commit.mu:22 */
 function onDecide(x: TransactionWork, { resource, commits }: Decide): void {
   const { state } = x
   // it has decided
@@ -159,7 +155,7 @@ const rules: Rules<TransactionConfig, TransactionState> = {
   draft: (before, write) => produce<TransactionState, Open<TransactionState>>(before, write),
 }
 
-/** Sees all resources at once, and needs no messages. (spec/examples/transaction-commit.mu:11) */
+/** Sees all resources at once, and needs no messages. */
 export const Transaction: Machine<TransactionConfig, TransactionState, {
   hears: Consent | Decide,
   emits: never,
@@ -168,7 +164,7 @@ export const Transaction: Machine<TransactionConfig, TransactionState, {
   kind: 'machine',
   name: 'Transaction',
   module: 'examples/transaction-commit',
-  hash: '30ac982e54722435160a626ca3b6968eea6c32274cbce2c376dbb204a352a156',
+  hash: $hashes['examples/transaction-commit.Transaction'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 
 /**
  * Two-phase commit as in "Consensus on Transaction Commit" (Gray and Lamport) and in TLA+'s and Stateright's examples:
@@ -25,28 +26,19 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 
 const file = 'spec/examples/two-phase.mu'
 
-/** spec/examples/two-phase.mu:4 */
 export type Prepared = Rec & { readonly kind: 'Prepared' }
 
-/** spec/examples/two-phase.mu:5 */
 export type Commit = Rec & { readonly kind: 'Commit' }
 
-/** spec/examples/two-phase.mu:6 */
 export type Abort = Rec & { readonly kind: 'Abort' }
 
-/**
- * Inputs from the environment: the manager may decide, and a resource may prepare or abort by itself.
- * (spec/examples/two-phase.mu:8)
- */
+/** Inputs from the environment: the manager may decide, and a resource may prepare or abort by itself. */
 export type DecideCommit = Rec & { readonly kind: 'DecideCommit' }
 
-/** spec/examples/two-phase.mu:9 */
 export type DecideAbort = Rec & { readonly kind: 'DecideAbort' }
 
-/** spec/examples/two-phase.mu:10 */
 export type Prepare = Rec & { readonly kind: 'Prepare' }
 
-/** spec/examples/two-phase.mu:11 */
 export type GiveUp = Rec & { readonly kind: 'GiveUp' }
 
 export const PreparedShape: RecordShape = { kind: 'record', name: 'Prepared', tag: true, fields: [] }
@@ -120,13 +112,11 @@ function reactOfManager(name: string, phase: ManagerPhase): Reaction<ManagerWork
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/examples/two-phase.mu:22 */
 function onPrepared(x: ManagerWork, resource: NodeId): void {
   const { state } = x
   state.prepared = x.wrote(0, union(state.prepared, setOf<NodeId>([resource])))
 }
 
-/** spec/examples/two-phase.mu:25 */
 function onDecideCommit(x: ManagerWork): void {
   const { config, state } = x
   if (!x.asked(1, same(state.prepared, config.resources))) return x.refuse(1) // not all have prepared
@@ -134,7 +124,6 @@ function onDecideCommit(x: ManagerWork): void {
   x.send(Commit$({ kind: 'Commit' }), config.resources)
 }
 
-/** spec/examples/two-phase.mu:30 */
 function onDecideAbort(x: ManagerWork): void {
   const { config } = x
   x.become(3, 'CalledOff')
@@ -165,7 +154,6 @@ const rulesOfManager: Rules<ManagerConfig, ManagerState> = {
   draft: (before, write) => produce<ManagerState, Open<ManagerState>>(before, write),
 }
 
-/** spec/examples/two-phase.mu:13 */
 export const Manager: Machine<ManagerConfig, ManagerState, {
   hears: DecideCommit | DecideAbort,
   emits: never,
@@ -174,7 +162,7 @@ export const Manager: Machine<ManagerConfig, ManagerState, {
   kind: 'machine',
   name: 'Manager',
   module: 'examples/two-phase',
-  hash: '007cecbe6d250c7f15c77ade13ab69b2b3a334ef6a696c60bb03c35d3568125a',
+  hash: $hashes['examples/two-phase.Manager'],
   config: settingsOfManager.fields,
   phases: ['Deciding', 'Decided', 'CalledOff'],
   state: rulesOfManager.state,
@@ -239,24 +227,20 @@ function reactOfResource(name: string, phase: ResourcePhase): Reaction<ResourceW
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/examples/two-phase.mu:43 */
 function onPrepare(x: ResourceWork): void {
   const { config } = x
   x.become(0, 'Ready')
   x.send(Prepared$({ kind: 'Prepared' }), config.manager)
 }
 
-/** spec/examples/two-phase.mu:47 */
 function onGiveUp(x: ResourceWork): void {
   x.become(1, 'Aborted')
 }
 
-/** spec/examples/two-phase.mu:49 */
 function onCommit(x: ResourceWork): void {
   x.become(2, 'Committed')
 }
 
-/** spec/examples/two-phase.mu:50 */
 function onAbort(x: ResourceWork): void {
   x.become(3, 'Aborted')
 }
@@ -283,7 +267,6 @@ const rulesOfResource: Rules<ResourceConfig, ResourceState> = {
   draft: (before, write) => produce<ResourceState, Open<ResourceState>>(before, write),
 }
 
-/** spec/examples/two-phase.mu:37 */
 export const Resource: Machine<ResourceConfig, ResourceState, {
   hears: Prepare | GiveUp,
   emits: never,
@@ -292,7 +275,7 @@ export const Resource: Machine<ResourceConfig, ResourceState, {
   kind: 'machine',
   name: 'Resource',
   module: 'examples/two-phase',
-  hash: '2a50c7f841c918e47f36e3f28ace40105cbda6e687c24bd5d46450bddf866a48',
+  hash: $hashes['examples/two-phase.Resource'],
   config: settingsOfResource.fields,
   phases: ['Working', 'Ready', 'Committed', 'Aborted'],
   state: rulesOfResource.state,

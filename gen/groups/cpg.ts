@@ -37,6 +37,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type Activate, ActivateShape, type Turn, TurnShape } from '../totem/sync.ts'
 import {
   type CpgReason,
@@ -91,18 +92,17 @@ import {
 const file = 'spec/groups/cpg.mu'
 const { int, itemAt, min, sum, unmatched, valueAt } = partialOps(file)
 
-/** A member of a group, as it is reported to clients. (spec/groups/cpg.mu:33) */
+/** A member of a group, as it is reported to clients. */
 export type Address = Rec & { readonly node: NodeId; readonly pid: number }
 
-/** A process that joined or left, and the reason. (spec/groups/cpg.mu:35) */
+/** A process that joined or left, and the reason. */
 export type Change = Rec & { readonly node: NodeId; readonly pid: number; readonly reason: CpgReason }
 
-/** The result of a request. The names are those of cs_error_t. (spec/groups/cpg.mu:37) */
+/** The result of a request. The names are those of cs_error_t. */
 export type CpgResult = 'Ok' | 'TryAgain' | 'Exist' | 'NotExist' | 'Busy' | 'TooBig' | 'NotSupported'
 
 /**
  * From a client, which the host identifies by a number: join a group as process `pid`. A client is in one group at a time.
- * (spec/groups/cpg.mu:42)
  */
 export type CpgJoin = Rec & {
   readonly kind: 'CpgJoin'
@@ -111,10 +111,9 @@ export type CpgJoin = Rec & {
   readonly pid: number
 }
 
-/** spec/groups/cpg.mu:43 */
 export type CpgLeave = Rec & { readonly kind: 'CpgLeave'; readonly client: number }
 
-/** Multicast this to the group; `size` is in bytes. (spec/groups/cpg.mu:45) */
+/** Multicast this to the group; `size` is in bytes. */
 export type CpgMcast = Rec & {
   readonly kind: 'CpgMcast'
   readonly client: number
@@ -122,23 +121,23 @@ export type CpgMcast = Rec & {
   readonly size: number
 }
 
-/** A piece of a message, of at most `largest` bytes. (spec/groups/cpg.mu:47) */
+/** A piece of a message, of at most `largest` bytes. */
 export type Fragment = Rec & { readonly body: string; readonly size: number }
 
-/** Multicast one message that is too large for `CpgMcast`. (spec/groups/cpg.mu:49) */
+/** Multicast one message that is too large for `CpgMcast`. */
 export type CpgMcastFragments = Rec & {
   readonly kind: 'CpgMcastFragments'
   readonly client: number
   readonly fragments: List<Fragment>
 }
 
-/** The client has finalised or disconnected. (spec/groups/cpg.mu:51) */
+/** The client has finalised or disconnected. */
 export type CpgFinalize = Rec & { readonly kind: 'CpgFinalize'; readonly client: number }
 
-/** To a client: the result of its last request. (spec/groups/cpg.mu:54) */
+/** To a client: the result of its last request. */
 export type CpgAnswer = Rec & { readonly kind: 'CpgAnswer'; readonly client: number; readonly result: CpgResult }
 
-/** To members: a message, in parts to be put together. (spec/groups/cpg.mu:56) */
+/** To members: a message, in parts to be put together. */
 export type CpgDeliver = Rec & {
   readonly kind: 'CpgDeliver'
   readonly clients: SortedSet<number>
@@ -148,10 +147,7 @@ export type CpgDeliver = Rec & {
   readonly parts: List<string>
 }
 
-/**
- * To members: the new membership of the group, and the processes that left and joined.
- * (spec/groups/cpg.mu:58)
- */
+/** To members: the new membership of the group, and the processes that left and joined. */
 export type CpgConfchg = Rec & {
   readonly kind: 'CpgConfchg'
   readonly clients: SortedSet<number>
@@ -161,7 +157,7 @@ export type CpgConfchg = Rec & {
   readonly joined: SortedSet<Change>
 }
 
-/** To members: the ring, once groups are synchronised on it. (spec/groups/cpg.mu:60) */
+/** To members: the ring, once groups are synchronised on it. */
 export type CpgTotemConfchg = Rec & {
   readonly kind: 'CpgTotemConfchg'
   readonly clients: SortedSet<number>
@@ -169,21 +165,18 @@ export type CpgTotemConfchg = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** A process of a group, by its node and its number there. (spec/groups/cpg.mu:63) */
+/** A process of a group, by its node and its number there. */
 export type Process = Rec & { readonly group: string; readonly node: NodeId; readonly pid: number }
 
 /**
  * The state of a client's membership. `Closed` means that the client has disconnected and its leave is in flight.
- * (spec/groups/cpg.mu:66)
  */
 export type Membership = 'Joining' | 'Joined' | 'Leaving' | 'Closed'
 
-/** spec/groups/cpg.mu:67 */
 export type Client = Rec & { readonly group: string; readonly pid: number; readonly membership: Membership }
 
 /**
  * A message being reassembled: its parts so far, their size, and the clients that were members at its first fragment.
- * (spec/groups/cpg.mu:70)
  */
 export type Fragments = Rec & {
   readonly parts: List<string>
@@ -399,7 +392,6 @@ export const overhead: number = 200
 /** The number of requests that may wait for the end of a synchronisation. A leave is queued even beyond it. */
 export const mostHeld: number = 1000
 
-/** spec/groups/cpg.mu:81 */
 export function inGroup(all: SortedSet<Process>, group: string): SortedSet<Process> {
   return only(all, p => p.group === group)
 }
@@ -495,7 +487,6 @@ function react(name: string): Reaction<CpgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/cpg.mu:112 */
 function onCpgJoin(x: CpgWork, { client, group, pid }: CpgJoin): void {
   const { state } = x
   const result = admission(x, client, group, pid)
@@ -505,7 +496,6 @@ function onCpgJoin(x: CpgWork, { client, group, pid }: CpgJoin): void {
   sendOrHold(x, ProcJoin$({ kind: 'ProcJoin', group, pid }))
 }
 
-/** spec/groups/cpg.mu:134 */
 function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
   const { state } = x
   const mine = get(state.clients, client)
@@ -533,7 +523,6 @@ function onCpgLeave(x: CpgWork, { client }: CpgLeave): void {
   }
 }
 
-/** spec/groups/cpg.mu:146 */
 function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast): void {
   const { state } = x
   const mine = get(state.clients, client)
@@ -555,7 +544,6 @@ function onCpgMcast(x: CpgWork, { client, body: body2, size: bytes }: CpgMcast):
   }
 }
 
-/** spec/groups/cpg.mu:159 */
 function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFragments): void {
   const { state } = x
   const mine = get(state.clients, client)
@@ -595,7 +583,6 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
   }
 }
 
-/** spec/groups/cpg.mu:182 */
 function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   const { state } = x
   if (!x.asked(33, get(state.clients, client) !== null)) return x.refuse(33) // it was in no group
@@ -611,7 +598,6 @@ function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   } else {}
 }
 
-/** spec/groups/cpg.mu:220 */
 function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   const { config, self, state } = x
   if (payload.kind === 'ProcJoin') {
@@ -644,14 +630,12 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/groups/cpg.mu:307 */
 function onTransitional(x: CpgWork, { members: came }: Transitional): void {
   const { config, state } = x
   if (!x.asked(40, config.enabled)) return x.refuse(40) // there are no process groups here
   state.along = x.wrote(41, intersect(state.along, came))
 }
 
-/** spec/groups/cpg.mu:312 */
 function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   if (!x.asked(42, config.enabled)) return x.refuse(42) // there are no process groups here
@@ -663,7 +647,6 @@ function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void
 
 /**
  * Multicasts the nodes that this node lost, for the others' logs, and then its own processes. The service id of CPG is 2.
- * (spec/groups/cpg.mu:321)
  */
 function onTurn(x: CpgWork, { service }: Turn): void {
   const { config, self, state } = x
@@ -682,7 +665,6 @@ function onTurn(x: CpgWork, { service }: Turn): void {
 
 /**
  * Removes the processes of lost nodes, adds those that members listed, and removes remote ones that no member listed.
- * (spec/groups/cpg.mu:329)
  */
 function onActivate(x: CpgWork, { service }: Activate): void {
   const { config, self, state } = x
@@ -717,7 +699,6 @@ function onActivate(x: CpgWork, { service }: Activate): void {
   }
 }
 
-/** spec/groups/cpg.mu:352 */
 function onSyncDone(x: CpgWork): void {
   const { config, state } = x
   if (!x.asked(56, config.enabled)) return x.refuse(56) // there are no process groups here
@@ -728,7 +709,7 @@ function onSyncDone(x: CpgWork): void {
   state.held = x.wrote(58, List.of<Payload>())
 }
 
-/** Multicasts a message, or holds it until the groups are synchronised on this ring. (spec/groups/cpg.mu:191) */
+/** Multicasts a message, or holds it until the groups are synchronised on this ring. */
 function sendOrHold(x: CpgWork, payload: Payload): void {
   const { state } = x
   if (x.asked(0, state.synchronised)) {
@@ -738,10 +719,7 @@ function sendOrHold(x: CpgWork, payload: Payload): void {
   }
 }
 
-/**
- * Reports a membership change to the local members. Local clients in `joined` become members here.
- * (spec/groups/cpg.mu:206)
- */
+/** Reports a membership change to the local members. Local clients in `joined` become members here. */
 function reportChange(x: CpgWork, group: string, left: SortedSet<Change>, joined: SortedSet<Change>): void {
   const { self, state } = x
   const here = setOf<number>(joined.items.filter(j => j.node === self).map(j => j.pid))
@@ -768,7 +746,6 @@ function reportChange(x: CpgWork, group: string, left: SortedSet<Change>, joined
   }
 }
 
-/** spec/groups/cpg.mu:242 */
 function enter(x: CpgWork, who: Process): void {
   const { config, state } = x
   if (!x.asked(5, config.enabled)) return // there are no process groups here
@@ -782,7 +759,6 @@ function enter(x: CpgWork, who: Process): void {
   )
 }
 
-/** spec/groups/cpg.mu:249 */
 function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   const { self, state } = x
   const gone = setOf<number>(
@@ -797,7 +773,7 @@ function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   state.clients = x.wrote(8, dropKeys(state.clients, gone))
 }
 
-/** Removes processes, and notifies each affected group once. (spec/groups/cpg.mu:260) */
+/** Removes processes, and notifies each affected group once. */
 function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   const { state } = x
   const known = intersect(gone, state.processes)
@@ -815,10 +791,7 @@ function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   }
 }
 
-/**
- * Delivers a message to the local members, provided that the sender's node has a member in the group.
- * (spec/groups/cpg.mu:276)
- */
+/** Delivers a message to the local members, provided that the sender's node has a member in the group. */
 function deliver(
   x: CpgWork,
   group: string,
@@ -836,7 +809,6 @@ function deliver(
 
 /**
  * Reassembles a message, except for clients that joined after its first fragment. `GroupFragment` is a decoded `GroupFragmentOf`.
- * (spec/groups/cpg.mu:283)
  */
 function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {
   const { self, state } = x
@@ -870,7 +842,6 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
   }
 }
 
-/** spec/groups/cpg.mu:120 */
 function admission({ config, state }: CpgReading, client: number, group: string, pid: number): CpgResult {
   if (!config.enabled) {
     return 'NotSupported'
@@ -891,13 +862,12 @@ function admission({ config, state }: CpgReading, client: number, group: string,
   return mine.membership === 'Leaving' ? 'Busy' : 'Exist'
 }
 
-/** spec/groups/cpg.mu:177 */
 function capacity({ config, state }: CpgReading, bytes: number): CpgResult {
   const full = state.owed > 0 && int(int(state.owed + bytes, '178:29') + overhead, '178:29') > config.underWay
   return full || size(state.held) >= mostHeld ? 'TryAgain' : 'Ok'
 }
 
-/** The local clients that receive the events of a group. (spec/groups/cpg.mu:198) */
+/** The local clients that receive the events of a group. */
 function listeners({ state }: CpgReading, group: string): SortedSet<number> {
   return setOf<number>(
     pairs(state.clients).filter(
@@ -906,10 +876,7 @@ function listeners({ state }: CpgReading, group: string): SortedSet<number> {
   )
 }
 
-/**
- * Whether a client is the lowest of its group on this node. Loops use this to visit each group once.
- * (spec/groups/cpg.mu:202)
- */
+/** Whether a client is the lowest of its group on this node. Loops use this to visit each group once. */
 function isFirstOfGroup({ state }: CpgReading, client: number): boolean {
   return client ===
     min(
@@ -1015,7 +982,6 @@ const rules: Rules<CpgConfig, CpgState> = {
   draft: (before, write) => produce<CpgState, Open<CpgState>>(before, write),
 }
 
-/** spec/groups/cpg.mu:83 */
 export const Cpg: Machine<CpgConfig, CpgState, {
   hears: CpgJoin
     | CpgLeave
@@ -1034,7 +1000,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
   kind: 'machine',
   name: 'Cpg',
   module: 'groups/cpg',
-  hash: '8f96548f0e0f035af10be101f2d8d08350d25d585adfdfacc3c35b569e9b0238',
+  hash: $hashes['groups/cpg.Cpg'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -60,6 +60,7 @@ import {
   type ToGroup,
   ToGroupShape,
 } from '../groups/view-filter-messages.ts'
+import { $hashes } from '../hashes.ts'
 import { type Unrecorded, UnrecordedShape } from '../totem/recording.ts'
 import { type Stamp, StampShape, type View, type ViewId, ViewIdShape, ViewShape } from '../totem/types.ts'
 
@@ -83,22 +84,19 @@ import { type Stamp, StampShape, type View, type ViewId, ViewIdShape, ViewShape 
 const file = 'spec/groups/properties.mu'
 const { int, valueAt } = partialOps(file)
 
-/** spec/groups/properties.mu:21 */
 export type Member = Rec & { readonly node: NodeId; readonly incarnation: number }
 
-/** A node's place in a group. (spec/groups/properties.mu:23) */
+/** A node's place in a group. */
 export type Seat = Rec & { readonly group: string; readonly node: NodeId }
 
-/** spec/groups/properties.mu:24 */
 export type Message = Rec & { readonly from: NodeId; readonly body: string }
 
-/** The view and the company with which a node continues into a new view. (spec/groups/properties.mu:26) */
+/** The view and the company with which a node continues into a new view. */
 export type Origin = Rec & { readonly view: ViewId; readonly along: SortedSet<NodeId> }
 
-/** spec/groups/properties.mu:27 */
 export type Step = Rec & { readonly old: ViewId; readonly new: ViewId }
 
-/** What the processes of one group have seen. (spec/groups/properties.mu:35) */
+/** What the processes of one group have seen. */
 export type GroupHistory = Rec & {
   readonly views: SortedMap<ViewId, View>
   readonly origins: SortedMap<ViewId, Origin>
@@ -187,14 +185,12 @@ const Origin$ = maker<Origin>('view', 'along')
 const Step$ = maker<Step>('old', 'new')
 const Seat$ = maker<Seat>('group', 'node')
 
-/** spec/groups/properties.mu:29 */
 export function isLater(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq > b.lineage.ring.seq ||
     same(a.lineage.ring, b.lineage.ring) &&
       (a.lineage.round > b.lineage.round || a.lineage.round === b.lineage.round && a.generation > b.generation)
 }
 
-/** spec/groups/properties.mu:52 */
 export function forget(h: GroupHistory, node: NodeId): GroupHistory {
   let h2: GroupHistory = h
   h2 = alter(h2, {
@@ -206,7 +202,6 @@ export function forget(h: GroupHistory, node: NodeId): GroupHistory {
   return h2
 }
 
-/** spec/groups/properties.mu:241 */
 export function follows(a: Stamp, b: Stamp): boolean {
   return a.ring.seq > b.ring.seq || same(a.ring, b.ring) && a.round > b.round
 }
@@ -276,7 +271,6 @@ function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:77 */
 function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): void {
   const { state } = x
   for (const [group, h] of pairs(state.groups)) {
@@ -297,7 +291,6 @@ function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): vo
   }
 }
 
-/** spec/groups/properties.mu:83 */
 function onPublished(x: SynchronyWork, { event, group }: Published, node: NodeId): void {
   const { state } = x
   const h = historyOf(x, group)
@@ -361,13 +354,11 @@ function onPublished(x: SynchronyWork, { event, group }: Published, node: NodeId
   }
 }
 
-/** spec/groups/properties.mu:148 */
 function onCast(x: SynchronyWork, { message, group }: Cast, node: NodeId): void {
   if (!x.asked(22, message.kind === 'App')) return x.refuse(22) // the message belongs to the exchange
   x.assert(23, 'saysWhenOpen', has(historyOf(x, group).open, node))
 }
 
-/** spec/groups/properties.mu:154 */
 function onReceived(x: SynchronyWork, { view, body: body2, from: from2, group }: Received, node: NodeId): void {
   const { state } = x
   let h: GroupHistory = historyOf(x, group)
@@ -383,7 +374,6 @@ function onReceived(x: SynchronyWork, { view, body: body2, from: from2, group }:
   state.groups = x.wrote(26, put(state.groups, group, h))
 }
 
-/** spec/groups/properties.mu:167 */
 function onCrash(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.groups = x.wrote(
@@ -392,13 +382,11 @@ function onCrash(x: SynchronyWork, node: NodeId): void {
   )
 }
 
-/** spec/groups/properties.mu:170 */
 function onRestarted(x: SynchronyWork, { group }: Restarted, node: NodeId): void {
   const { state } = x
   state.groups = x.wrote(28, put(state.groups, group, forget(historyOf(x, group), node)))
 }
 
-/** spec/groups/properties.mu:171 */
 function onUnrecorded(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.gaps = x.wrote(29, union(state.gaps, setOf<NodeId>([node])))
@@ -418,10 +406,7 @@ function onUnrecorded(x: SynchronyWork, node: NodeId): void {
   }
 }
 
-/**
- * A process that rejoins has the state of that view, and only itself as company.
- * (spec/groups/properties.mu:181)
- */
+/** A process that rejoins has the state of that view, and only itself as company. */
 function onReturns(x: SynchronyWork, { known: view, group }: Returns, node: NodeId): void {
   const { state } = x
   let h: GroupHistory = historyOf(x, group)
@@ -443,7 +428,6 @@ function onReturns(x: SynchronyWork, { known: view, group }: Returns, node: Node
   state.groups = x.wrote(31, put(state.groups, group, h))
 }
 
-/** spec/groups/properties.mu:100 */
 function install(x: SynchronyWork, group: string, node: NodeId, view: View): void {
   const { state } = x
   const before2 = valueAt(state.groups, group, '101:18')
@@ -491,7 +475,6 @@ function install(x: SynchronyWork, group: string, node: NodeId, view: View): voi
   }
 }
 
-/** spec/groups/properties.mu:132 */
 function checkContinuation(x: SynchronyWork, group: string, node: NodeId, view: View, before2: GroupHistory): void {
   const { state } = x
   x.assert(7, 'comesFromOne', has(keysOf(before2.last), node))
@@ -532,27 +515,23 @@ function checkContinuation(x: SynchronyWork, group: string, node: NodeId, view: 
   )
 }
 
-/** The first group, as properties read it. (spec/groups/properties.mu:70) */
+/** The first group, as properties read it. */
 function views({ state }: SynchronyReading): SortedMap<ViewId, View> {
   return valueAt(state.groups, '', '70:35').views
 }
 
-/** spec/groups/properties.mu:71 */
 function lastOfSynchrony({ state }: SynchronyReading): SortedMap<NodeId, View> {
   return valueAt(state.groups, '', '71:32').last
 }
 
-/** spec/groups/properties.mu:72 */
 function evicted({ state }: SynchronyReading): SortedMap<Member, ViewId> {
   return valueAt(state.groups, '', '72:39').evicted
 }
 
-/** spec/groups/properties.mu:73 */
 function received({ state }: SynchronyReading): SortedMap<NodeId, List<Message>> {
   return valueAt(state.groups, '', '73:45').received
 }
 
-/** spec/groups/properties.mu:75 */
 function historyOf({ state }: SynchronyReading, group: string): GroupHistory {
   return get(state.groups, group) ??
     GroupHistory$({
@@ -621,15 +600,12 @@ const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
   draft: (before, write) => produce<SynchronyState, Open<SynchronyState>>(before, write),
 }
 
-/**
- * Checks VS1 to VS4, and the parts of VS5 and VS6 that concern quorum, overlap and open views, in each group.
- * (spec/groups/properties.mu:62)
- */
+/** Checks VS1 to VS4, and the parts of VS5 and VS6 that concern quorum, overlap and open views, in each group. */
 export const Synchrony: Machine<SynchronyConfig, SynchronyState> = {
   kind: 'monitor',
   name: 'Synchrony',
   module: 'groups/properties',
-  hash: '030b2dc6599ad52c0454212b622dd5654c0fd3fea8d9f0263def2ca6a066ea00',
+  hash: $hashes['groups/properties.Synchrony'],
   config: settingsOfSynchrony.fields,
   phases: [],
   state: rulesOfSynchrony.state,
@@ -702,7 +678,6 @@ function reactOfLineages(name: string): Reaction<LineagesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:200 */
 function onPublishedOfLineages(x: LineagesWork, { position, event, group }: Published, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, group === '')) return x.refuse(0) // it is a further group
@@ -771,13 +746,13 @@ const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
 
 /**
  * VS5 and VS10, in the first group: one lineage continues at a time, always from its latest view, and evicts only processes of its own.
- * This holds only in models whose exchanges always complete. (spec/groups/properties.mu:192)
+ * This holds only in models whose exchanges always complete.
  */
 export const Lineages: Machine<LineagesConfig, LineagesState> = {
   kind: 'monitor',
   name: 'Lineages',
   module: 'groups/properties',
-  hash: '27f951994227444766eb0ec7b091ce52060a5cd3f39bf1a49c0e52b92c6442b2',
+  hash: $hashes['groups/properties.Lineages'],
   config: settingsOfLineages.fields,
   phases: [],
   state: rulesOfLineages.state,
@@ -830,7 +805,6 @@ function reactOfStampOrder(name: string): Reaction<StampOrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:229 */
 function onPublishedOfStampOrder(x: StampOrderWork, { position, group }: Published, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -850,7 +824,6 @@ function onPublishedOfStampOrder(x: StampOrderWork, { position, group }: Publish
   state.last = x.wrote(1, put(state.last, key, position))
 }
 
-/** spec/groups/properties.mu:238 */
 function onUnrecordedOfStampOrder(x: StampOrderWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(2, keepPairs(state.last, (seat, p) => seat.node !== node))
@@ -877,15 +850,12 @@ const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
   draft: (before, write) => produce<StampOrderState, Open<StampOrderState>>(before, write),
 }
 
-/**
- * VS7, VS8: a process receives all membership events in one order, from every source.
- * (spec/groups/properties.mu:225)
- */
+/** VS7, VS8: a process receives all membership events in one order, from every source. */
 export const StampOrder: Machine<StampOrderConfig, StampOrderState> = {
   kind: 'monitor',
   name: 'StampOrder',
   module: 'groups/properties',
-  hash: '3afd0747a35529b41b668320e2ce021a10021f828f6cde716ec252b2dbd8c11e',
+  hash: $hashes['groups/properties.StampOrder'],
   config: settingsOfStampOrder.fields,
   phases: [],
   state: rulesOfStampOrder.state,
@@ -942,7 +912,6 @@ function reactOfSameVerdict(name: string): Reaction<SameVerdictWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:250 */
 function onJudged(x: SameVerdictWork, { at: at2, foreign, group }: Judged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, !same(get(state.stamps, group), at2))) {
@@ -958,7 +927,6 @@ function onJudged(x: SameVerdictWork, { at: at2, foreign, group }: Judged, node:
   )
 }
 
-/** spec/groups/properties.mu:257 */
 function onUnrecordedOfSameVerdict(x: SameVerdictWork, node: NodeId): void {
   x.ignore('the property holds of any selection of nodes')
 }
@@ -995,12 +963,12 @@ const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
   draft: (before, write) => produce<SameVerdictState, Open<SameVerdictState>>(before, write),
 }
 
-/** VS9: if one node considers another foreign, the reverse holds too. (spec/groups/properties.mu:244) */
+/** VS9: if one node considers another foreign, the reverse holds too. */
 export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
   kind: 'monitor',
   name: 'SameVerdict',
   module: 'groups/properties',
-  hash: '54c999aaa519bc3540fbc589e7834fbb04ae2d600696921ab6117f4af23e8379',
+  hash: $hashes['groups/properties.SameVerdict'],
   config: settingsOfSameVerdict.fields,
   phases: [],
   state: rulesOfSameVerdict.state,
@@ -1055,7 +1023,6 @@ function reactOfOutstanding(name: string): Reaction<OutstandingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:268 */
 function onToGroup(x: OutstandingWork, { body: body2, group }: ToGroup, node: NodeId): void {
   const { state } = x
   const key = Seat$({ group, node })
@@ -1065,7 +1032,6 @@ function onToGroup(x: OutstandingWork, { body: body2, group }: ToGroup, node: No
   )
 }
 
-/** spec/groups/properties.mu:271 */
 function onReceivedOfOutstanding(
   x: OutstandingWork,
   { from: from2, body: body2, group }: Received,
@@ -1079,19 +1045,17 @@ function onReceivedOfOutstanding(
   state.unconfirmed = x.wrote(3, put(state.unconfirmed, key, drop(bodies, 1)))
 }
 
-/** spec/groups/properties.mu:277 */
 function onDropped(x: OutstandingWork, { group }: Dropped, node: NodeId): void {
   const { state } = x
   state.unconfirmed = x.wrote(4, dropKeys(state.unconfirmed, setOf<Seat>([Seat$({ group, node })])))
 }
 
-/** spec/groups/properties.mu:278 */
 function onCrashOfOutstanding(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.unconfirmed = x.wrote(5, keepPairs(state.unconfirmed, (seat, bodies) => seat.node !== node))
 }
 
-/** The first group, as properties read it. (spec/groups/properties.mu:266) */
+/** The first group, as properties read it. */
 function outstanding({ state }: OutstandingReading): SortedMap<NodeId, List<string>> {
   return mapOf<NodeId, List<string>>(
     pairs(state.unconfirmed).filter(([seat, bodies]) => seat.group === '').map(
@@ -1128,15 +1092,12 @@ const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
   draft: (before, write) => produce<OutstandingState, Open<OutstandingState>>(before, write),
 }
 
-/**
- * VS6: each message that a process sends is delivered, still pending, or reported as dropped.
- * (spec/groups/properties.mu:261)
- */
+/** VS6: each message that a process sends is delivered, still pending, or reported as dropped. */
 export const Outstanding: Machine<OutstandingConfig, OutstandingState> = {
   kind: 'monitor',
   name: 'Outstanding',
   module: 'groups/properties',
-  hash: '56110c863626e1cd89d209dfb6c3e99b056ce64790a312a7dd0a9d5f27aaf91a',
+  hash: $hashes['groups/properties.Outstanding'],
   config: settingsOfOutstanding.fields,
   phases: [],
   state: rulesOfOutstanding.state,

@@ -39,7 +39,7 @@ import {
 const file = 'spec/groups/view-filter-decision.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** What has been delivered in one exchange. (spec/groups/view-filter-decision.mu:8) */
+/** What has been delivered in one exchange. */
 export type Exchange = Rec & {
   readonly at: Stamp
   readonly reports: SortedMap<NodeId, Report>
@@ -66,20 +66,15 @@ const Goes$ = maker<Outcome>('kind', 'view')
 const ViewId$ = maker<ViewId>('lineage', 'generation')
 const View$ = maker<View>('id', 'members', 'joined', 'left')
 
-/** spec/groups/view-filter-decision.mu:19 */
 export function active(x2: Exchange): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(x2.reports).filter(([n, r]) => r.standing === 'Active').map(([n, r]) => n))
 }
 
-/** spec/groups/view-filter-decision.mu:21 */
 export function clean(x2: Exchange): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(x2.reports).filter(([n, r]) => r.standing === 'Clean').map(([n, r]) => n))
 }
 
-/**
- * The part of a node: the dirty nodes with the same view and the same company.
- * (spec/groups/view-filter-decision.mu:24)
- */
+/** The part of a node: the dirty nodes with the same view and the same company. */
 export function partOf(x2: Exchange, one: NodeId): SortedSet<NodeId> {
   const reports = x2.reports
   return only(
@@ -89,20 +84,17 @@ export function partOf(x2: Exchange, one: NodeId): SortedSet<NodeId> {
   )
 }
 
-/** The parts, each represented by its lowest node. (spec/groups/view-filter-decision.mu:34) */
+/** The parts, each represented by its lowest node. */
 export function parts(x2: Exchange): SortedSet<NodeId> {
   return only(active(x2), n => n === min(partOf(x2, n), '34:70'))
 }
 
-/**
- * The dirty nodes outside the part of `node`. The set is empty unless that node is dirty.
- * (spec/groups/view-filter-decision.mu:37)
- */
+/** The dirty nodes outside the part of `node`. The set is empty unless that node is dirty. */
 export function foreignTo(x2: Exchange, node: NodeId): SortedSet<NodeId> {
   return has(active(x2), node) ? only(active(x2), n => !has(partOf(x2, node), n)) : emptySet<NodeId>()
 }
 
-/** The latest view that this part installed or was about to install. (spec/groups/view-filter-decision.mu:41) */
+/** The latest view that this part installed or was about to install. */
 export function latest(x2: Exchange, part: NodeId): ViewId | null {
   let found: ViewId | null = idOf(valueAt(x2.reports, part, '42:20').view)
   for (const n of partOf(x2, part).items) {
@@ -122,13 +114,11 @@ export function latest(x2: Exchange, part: NodeId): ViewId | null {
   return found
 }
 
-/** spec/groups/view-filter-decision.mu:51 */
 export function idOf(view: View | null): ViewId | null {
   if (view === null) return null
   return view.id
 }
 
-/** spec/groups/view-filter-decision.mu:56 */
 export function isLaterThan(id: ViewId, known: ViewId | null): boolean {
   if (known === null) return true
   return later(id, known)
@@ -136,7 +126,6 @@ export function isLaterThan(id: ViewId, known: ViewId | null): boolean {
 
 /**
  * Whether a member remembers a later view than this part's latest, so that the group continued without the part.
- * (spec/groups/view-filter-decision.mu:62)
  */
 export function isBehind(x2: Exchange, part: NodeId): boolean {
   return valuesOf(x2.reports).items.some(
@@ -144,15 +133,12 @@ export function isBehind(x2: Exchange, part: NodeId): boolean {
   )
 }
 
-/**
- * The parts that are not behind, and have a member whose every ring since its view was quorate.
- * (spec/groups/view-filter-decision.mu:70)
- */
+/** The parts that are not behind, and have a member whose every ring since its view was quorate. */
 export function steadyParts(x2: Exchange): SortedSet<NodeId> {
   return only(parts(x2), n => !isBehind(x2, n) && partOf(x2, n).items.some(m => valueAt(x2.reports, m, '71:80').steady))
 }
 
-/** The part that continues, if any. The size of a part never decides. (spec/groups/view-filter-decision.mu:74) */
+/** The part that continues, if any. The size of a part never decides. */
 export function winnerOf(x2: Exchange): NodeId | null {
   const n = x2.named
   if (n !== null) return has(active(x2), n) ? min(partOf(x2, n), '75:42') : null
@@ -163,7 +149,6 @@ export function winnerOf(x2: Exchange): NodeId | null {
 
 /**
  * The absent members of the latest view that any member remembers. Unless quorum is unique, they may still be running it.
- * (spec/groups/view-filter-decision.mu:83)
  */
 export function missing(x2: Exchange): SortedSet<NodeId> {
   let last2: Memory | null = null as Memory | null
@@ -186,10 +171,7 @@ export function missing(x2: Exchange): SortedSet<NodeId> {
   return without(m2.members, keysOf(x2.reports))
 }
 
-/**
- * The next generation of a lineage: one above all that any member has installed or stored.
- * (spec/groups/view-filter-decision.mu:101)
- */
+/** The next generation of a lineage: one above all that any member has installed or stored. */
 export function generation(x2: Exchange, lineage: Stamp): number {
   let most: number = 0
   for (const r of valuesOf(x2.reports).items) {
@@ -221,7 +203,6 @@ export function generation(x2: Exchange, lineage: Stamp): number {
   return int(most + 1, '107:10')
 }
 
-/** spec/groups/view-filter-decision.mu:110 */
 export function outcomeOf(x2: Exchange, uniqueQuorum: boolean): Outcome {
   if (valuesOf(x2.reports).items.some(r => !r.quorate)) {
     return Waits$({ kind: 'Waits', reason: 'NoQuorum' })
@@ -246,7 +227,6 @@ export function outcomeOf(x2: Exchange, uniqueQuorum: boolean): Outcome {
 
 /**
  * The next view of the winning part. A named part that is behind starts a new lineage, since its next generation may be taken.
- * (spec/groups/view-filter-decision.mu:125)
  */
 export function continueWith(x2: Exchange, part: NodeId): Outcome {
   const old = valueAt(x2.reports, part, '125:59').view
@@ -257,7 +237,6 @@ export function continueWith(x2: Exchange, part: NodeId): Outcome {
   })
 }
 
-/** spec/groups/view-filter-decision.mu:130 */
 export function viewOf(
   x2: Exchange,
   lineage: Stamp,
@@ -277,7 +256,7 @@ export function viewOf(
   })
 }
 
-/** Why the process of `node` is evicted, if it is. (spec/groups/view-filter-decision.mu:141) */
+/** Why the process of `node` is evicted, if it is. */
 export function whyNot(x2: Exchange, node: NodeId): Cause {
   return !has(active(x2), node)
     ? 'WasNotSteady'
@@ -287,17 +266,13 @@ export function whyNot(x2: Exchange, node: NodeId): Cause {
 /**
  * Whether a process that the view `coming` excludes must discard the state of its view `own`. A state gives way only to a later state
  * of its own lineage, or to an administrator's choice. Another lineage may have begun empty, only because its process came first.
- * (spec/groups/view-filter-decision.mu:149)
  */
 export function mustDiscard(own: View | null, coming: View, cause: Cause): boolean {
   if (own === null) return true
   return cause === 'WasNotNamed' || same(own.id.lineage, coming.id.lineage)
 }
 
-/**
- * The dirty processes that the view `coming` excludes, and that keep their state.
- * (spec/groups/view-filter-decision.mu:155)
- */
+/** The dirty processes that the view `coming` excludes, and that keep their state. */
 export function supersededBy(x2: Exchange, coming: View): SortedSet<NodeId> {
   return only(
     without(active(x2), keysOf(coming.members)),
@@ -305,7 +280,7 @@ export function supersededBy(x2: Exchange, coming: View): SortedSet<NodeId> {
   )
 }
 
-/** Whether an administrator may choose the process of `node`. (spec/groups/view-filter-decision.mu:159) */
+/** Whether an administrator may choose the process of `node`. */
 export function isEligible(x2: Exchange, node: NodeId): boolean {
   return has(active(x2), node) || has(clean(x2), node) && size(active(x2)) === 0
 }

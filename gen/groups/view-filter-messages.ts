@@ -22,24 +22,19 @@ import {
  * A signal without a `group` concerns the filter's *first* group, whose key is the empty text.
  */
 
-/** Why no view is installed. (spec/groups/view-filter-messages.mu:8) */
+/** Why no view is installed. */
 export type Reason = 'NoQuorum' | 'SeveralDirty' | 'Behind' | 'Unfenced' | 'Nobody' | 'Superseded'
 
-/** spec/groups/view-filter-messages.mu:21 */
 export type Outcome =
   | Rec & { readonly kind: 'Waits'; readonly reason: Reason }
   | Rec & { readonly kind: 'Goes'; readonly view: View }
 
-/** Why a dirty process is evicted. (spec/groups/view-filter-messages.mu:24) */
+/** Why a dirty process is evicted. */
 export type Cause = 'WasBehind' | 'WasNotSteady' | 'WasNotNamed'
 
-/**
- * `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it.
- * (spec/groups/view-filter-messages.mu:33)
- */
+/** `FilterSend` multicasts a message on the ring, and `FilterDeliver` delivers it. */
 export type Cast = Rec & { readonly kind: 'Cast'; readonly message: GroupMessage; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:34 */
 export type Heard = Rec & {
   readonly kind: 'Heard'
   readonly message: GroupMessage
@@ -47,59 +42,42 @@ export type Heard = Rec & {
   readonly group: string
 }
 
-/**
- * From the ring, in order with deliveries: the transitional configuration, and then the regular one.
- * (spec/groups/view-filter-messages.mu:36)
- */
+/** From the ring, in order with deliveries: the transitional configuration, and then the regular one. */
 export type CameAlong = Rec & { readonly kind: 'CameAlong'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/groups/view-filter-messages.mu:37 */
 export type RingInstalled = Rec & {
   readonly kind: 'RingInstalled'
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
 }
 
-/**
- * From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring.
- * (spec/groups/view-filter-messages.mu:39)
- */
+/** From votequorum: whether a ring is quorate. It may arrive before or after the other events of that ring. */
 export type Quorum = Rec & { readonly kind: 'Quorum'; readonly ring: Ring; readonly quorate: boolean }
 
-/** From the process: send this to the group. (spec/groups/view-filter-messages.mu:42) */
+/** From the process: send this to the group. */
 export type ToGroup = Rec & { readonly kind: 'ToGroup'; readonly body: string; readonly group: string }
 
 /**
  * From the process: `LeaveGroup` leaves, `RejoinWithState` joins with the state of a view, and `Restarted` joins without state.
- * (spec/groups/view-filter-messages.mu:44)
  */
 export type LeaveGroup = Rec & { readonly kind: 'LeaveGroup'; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:45 */
 export type Returns = Rec & { readonly kind: 'Returns'; readonly known: ViewId; readonly group: string }
 
-/** spec/groups/view-filter-messages.mu:46 */
 export type Restarted = Rec & { readonly kind: 'Restarted'; readonly group: string }
 
-/**
- * To the service that represents the process: the process has left the group.
- * (spec/groups/view-filter-messages.mu:48)
- */
+/** To the service that represents the process: the process has left the group. */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly group: string }
 
-/**
- * From the administrator: the part that contains this node continues.
- * (spec/groups/view-filter-messages.mu:50)
- */
+/** From the administrator: the part that contains this node continues. */
 export type Name = Rec & { readonly kind: 'Name'; readonly winner: NodeId; readonly group: string }
 
 /**
  * From the controller: these absent nodes were fenced or have shut down, since they were last in a ring with this node.
- * (spec/groups/view-filter-messages.mu:52)
  */
 export type NodesDown = Rec & { readonly kind: 'NodesDown'; readonly nodes: SortedSet<NodeId> }
 
-/** To the process: a message of the view that is installed. (spec/groups/view-filter-messages.mu:55) */
+/** To the process: a message of the view that is installed. */
 export type Received = Rec & {
   readonly kind: 'Received'
   readonly view: ViewId
@@ -108,10 +86,10 @@ export type Received = Rec & {
   readonly group: string
 }
 
-/** To the process: these messages were not sent and will not be. (spec/groups/view-filter-messages.mu:57) */
+/** To the process: these messages were not sent and will not be. */
 export type Dropped = Rec & { readonly kind: 'Dropped'; readonly bodies: List<string>; readonly group: string }
 
-/** A membership event for the process. (spec/groups/view-filter-messages.mu:60) */
+/** A membership event for the process. */
 export type Event =
   | Rec & { readonly kind: 'Nodes'; readonly members: SortedSet<NodeId> }
   | Rec & { readonly kind: 'QuorumIs'; readonly quorate: boolean }
@@ -119,13 +97,9 @@ export type Event =
   | Rec & { readonly kind: 'Blocks'; readonly reason: Reason }
   | Rec & { readonly kind: 'Evicts'; readonly view: View; readonly cause: Cause }
 
-/** spec/groups/view-filter-messages.mu:66 */
 export type Position = Rec & { readonly at: Stamp; readonly position: number }
 
-/**
- * To the process: a membership event, numbered in one order across all sources: from 1 within each exchange.
- * (spec/groups/view-filter-messages.mu:68)
- */
+/** To the process: a membership event, numbered in one order across all sources: from 1 within each exchange. */
 export type Published = Rec & {
   readonly kind: 'Published'
   readonly position: Position
@@ -133,10 +107,7 @@ export type Published = Rec & {
   readonly group: string
 }
 
-/**
- * For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part.
- * (spec/groups/view-filter-messages.mu:70)
- */
+/** For logs: an exchange was decided. `foreign` holds the dirty nodes outside this node's part. */
 export type Judged = Rec & {
   readonly kind: 'Judged'
   readonly at: Stamp
@@ -144,7 +115,7 @@ export type Judged = Rec & {
   readonly group: string
 }
 
-/** A quorum result that is held until its ring is installed. (spec/groups/view-filter-messages.mu:82) */
+/** A quorum result that is held until its ring is installed. */
 export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
 
 export const ReasonShape: EnumShape = {
@@ -336,10 +307,7 @@ export const EarlyShape: RecordShape = {
 /** The limit on the groups in which a node takes part at one time. */
 export const mostViewGroups: number = 1000
 
-/**
- * Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered.
- * (spec/groups/view-filter-messages.mu:76)
- */
+/** Whether view `a` is later than `b`. Lineages start in quorate rings, which are totally ordered. */
 export function later(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq !== b.lineage.ring.seq
     ? a.lineage.ring.seq > b.lineage.ring.seq

@@ -21,7 +21,7 @@ import {
 
 /** The state that `ViewFilter` has for each group. */
 
-/** `cause` is reported if this node's process is evicted. (spec/groups/view-filter-state.mu:8) */
+/** `cause` is reported if this node's process is evicted. */
 export type FilterStage =
   | Rec & { readonly kind: 'Ringless' }
   | Rec & { readonly kind: 'Reporting' }
@@ -40,7 +40,7 @@ export type FilterStage =
     readonly superseded: SortedSet<NodeId>
   }
 
-/** A node's state in one group. (spec/groups/view-filter-state.mu:16) */
+/** A node's state in one group. */
 export type Filter = Rec & {
   readonly stage: FilterStage
   readonly exchange: Exchange
@@ -53,7 +53,6 @@ export type Filter = Rec & {
   readonly position: number
 }
 
-/** spec/groups/view-filter-state.mu:32 */
 export type UnsavedView = Rec & { readonly group: string; readonly at: Stamp }
 
 export const FilterStageShape: EnumShape = {
@@ -122,7 +121,6 @@ const Filter$ = maker<Filter>(
   'position',
 )
 
-/** spec/groups/view-filter-state.mu:34 */
 export function newFilter(ring: Ring, standing: Standing): Filter {
   return Filter$({
     stage: Ringless$({ kind: 'Ringless' }),
@@ -143,7 +141,7 @@ export function newFilter(ring: Ring, standing: Standing): Filter {
   })
 }
 
-/** Whether the process is a member of the view that is installed. (spec/groups/view-filter-state.mu:38) */
+/** Whether the process is a member of the view that is installed. */
 export function isInView(f: Filter): boolean {
   const it = f.stage
   if (it.kind === 'Running') {

@@ -97,6 +97,7 @@ import {
   isInView,
   newFilter,
 } from '../groups/view-filter-state.ts'
+import { $hashes } from '../hashes.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../totem/saves.ts'
 import {
   type GroupMessage,
@@ -323,7 +324,7 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/view-filter-process.mu:10 */
+/** spec/groups/view-filter-process.mu */
 function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
   const { state } = x
   open(x, group)
@@ -349,7 +350,7 @@ function onRestarted(x: ViewFilterWork, { group }: Restarted): void {
 
 /**
  * A process that returns with state is dirty. It forms a part of its own, since it may have missed messages. It was not a member of
- * any view stored after its own. (spec/groups/view-filter-process.mu:27)
+ * any view stored after its own. (spec/groups/view-filter-process.mu)
  */
 function onReturns(x: ViewFilterWork, { known: id, group }: Returns): void {
   const { self, state } = x
@@ -385,7 +386,7 @@ function onReturns(x: ViewFilterWork, { known: id, group }: Returns): void {
   } else {}
 }
 
-/** spec/groups/view-filter-process.mu:38 */
+/** spec/groups/view-filter-process.mu */
 function onLeaveGroup(x: ViewFilterWork, { group }: LeaveGroup): void {
   const { state } = x
   if (!x.asked(64, get(state.filters, group) !== null)) return x.refuse(64) // it is not in the group
@@ -396,7 +397,7 @@ function onLeaveGroup(x: ViewFilterWork, { group }: LeaveGroup): void {
   } else {}
 }
 
-/** spec/groups/view-filter-process.mu:52 */
+/** spec/groups/view-filter-process.mu */
 function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
   const { state } = x
   const f = get(state.filters, group)
@@ -429,7 +430,6 @@ function onToGroup(x: ViewFilterWork, { body: body2, group }: ToGroup): void {
   }
 }
 
-/** spec/groups/view-filter.mu:206 */
 function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   const { state } = x
   // another machine waits for it
@@ -444,7 +444,6 @@ function onSaveEnded(x: ViewFilterWork, { owner }: SaveEnded): void {
   } else {}
 }
 
-/** spec/groups/view-filter.mu:231 */
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
   if (!x.asked(74, config.enabled || config.opens)) return x.refuse(74) // this node has no group with views
@@ -475,7 +474,6 @@ function onStart(x: ViewFilterWork): void {
   state.memoryOwner = x.wrote(84, config.firstName)
 }
 
-/** spec/groups/view-filter.mu:259 */
 function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   const { config, self, state } = x
   if (!x.asked(85, config.enabled || config.opens)) return x.refuse(85) // this node has no group with views
@@ -494,7 +492,6 @@ function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   }
 }
 
-/** spec/groups/view-filter.mu:266 */
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
   if (!x.asked(88, config.enabled || config.opens)) return x.refuse(88) // this node has no group with views
@@ -529,7 +526,6 @@ function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingIn
   }
 }
 
-/** spec/groups/view-filter.mu:283 */
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
   state.early = x.wrote(97, Early$({ ring, quorate }))
@@ -544,7 +540,6 @@ function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   }
 }
 
-/** spec/groups/view-filter.mu:313 */
 function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
   const { config, state } = x
   // no group waits for these nodes
@@ -558,7 +553,6 @@ function onNodesDown(x: ViewFilterWork, { nodes }: NodesDown): void {
   }
 }
 
-/** spec/groups/view-filter.mu:319 */
 function onName(x: ViewFilterWork, { winner: who, group }: Name): void {
   const { state } = x
   if (!x.asked(102, get(state.filters, group) !== null)) return x.refuse(102) // nothing is blocked here
@@ -572,7 +566,6 @@ function onName(x: ViewFilterWork, { winner: who, group }: Name): void {
   } else {}
 }
 
-/** spec/groups/view-filter.mu:334 */
 function onHeard(x: ViewFilterWork, { message, from: peer, group }: Heard): void {
   const { self, state } = x
   if (!x.asked(105, takesPart(x, peer))) return x.refuse(105) // the sender is not a participant
@@ -608,7 +601,7 @@ function onHeard(x: ViewFilterWork, { message, from: peer, group }: Heard): void
 
 /**
  * Completes this process's leave. A process that was evicted in the meantime stays evicted.
- * (spec/groups/view-filter-process.mu:44)
+ * (spec/groups/view-filter-process.mu)
  */
 function completeLeave(x: ViewFilterWork, group: string): void {
   const { state } = x
@@ -626,7 +619,7 @@ function completeLeave(x: ViewFilterWork, group: string): void {
   x.emit(Gone$({ kind: 'Gone', group }))
 }
 
-/** spec/groups/view-filter-process.mu:62 */
+/** spec/groups/view-filter-process.mu */
 function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
   const f = valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:63:13')
@@ -647,7 +640,7 @@ function receiveMessage(x: ViewFilterWork, group: string, peer: NodeId, id: View
   x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer, group }))
 }
 
-/** Reports the pending messages as dropped. (spec/groups/view-filter-process.mu:71) */
+/** Reports the pending messages as dropped. (spec/groups/view-filter-process.mu) */
 function dropPending(x: ViewFilterWork, group: string): void {
   const { state } = x
   if (x.asked(6, size(valueAt(state.filters, group, 'spec/groups/view-filter-process.mu:72:8').pending) !== 0)) {
@@ -667,7 +660,6 @@ function dropPending(x: ViewFilterWork, group: string): void {
   )
 }
 
-/** spec/groups/view-filter.mu:126 */
 function enter(x: ViewFilterWork, group: string, stage: FilterStage): void {
   const { state } = x
   state.filters = x.wrote(8, put(state.filters, group, alter(valueAt(state.filters, group, '127:5'), { stage })))
@@ -683,7 +675,6 @@ function enter(x: ViewFilterWork, group: string, stage: FilterStage): void {
   }
 }
 
-/** spec/groups/view-filter.mu:140 */
 function remember(x: ViewFilterWork, group: string, latest: Memory): void {
   const { state } = x
   if (x.asked(14, group === '')) {
@@ -693,7 +684,6 @@ function remember(x: ViewFilterWork, group: string, latest: Memory): void {
   }
 }
 
-/** spec/groups/view-filter.mu:146 */
 function publish(x: ViewFilterWork, group: string, event: Event): void {
   const { state } = x
   state.filters = x.wrote(
@@ -717,7 +707,7 @@ function publish(x: ViewFilterWork, group: string, event: Event): void {
   }))
 }
 
-/** Starts an exchange, and discards the messages of the previous one. (spec/groups/view-filter.mu:152) */
+/** Starts an exchange, and discards the messages of the previous one. */
 function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): void {
   const { state } = x
   enter(x, group, Reporting$({ kind: 'Reporting' }))
@@ -741,10 +731,7 @@ function startExchange(x: ViewFilterWork, group: string, named: NodeId | null): 
   report(x, group)
 }
 
-/**
- * Starts another exchange on the same ring, because a process entered or left, or an administrator has chosen.
- * (spec/groups/view-filter.mu:160)
- */
+/** Starts another exchange on the same ring, because a process entered or left, or an administrator has chosen. */
 function nextRound(x: ViewFilterWork, group: string, named: NodeId | null): void {
   const { state } = x
   if (!x.asked(19, size(state.members) !== 0)) return // there is no ring yet
@@ -766,10 +753,7 @@ function nextRound(x: ViewFilterWork, group: string, named: NodeId | null): void
   startExchange(x, group, named)
 }
 
-/**
- * Multicasts this node's report, once both the ring and its quorum result are known.
- * (spec/groups/view-filter.mu:168)
- */
+/** Multicasts this node's report, once both the ring and its quorum result are known. */
 function report(x: ViewFilterWork, group: string): void {
   const { state } = x
   if (!x.asked(22, state.verdict !== null)) return // the ring's quorum is not known yet
@@ -790,7 +774,6 @@ function report(x: ViewFilterWork, group: string): void {
   } else {}
 }
 
-/** spec/groups/view-filter.mu:175 */
 function reportDown(x: ViewFilterWork, group: string): void {
   const { state } = x
   // no decision depends on an absent node
@@ -807,10 +790,7 @@ function reportDown(x: ViewFilterWork, group: string): void {
   }))
 }
 
-/**
- * Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors.
- * (spec/groups/view-filter.mu:181)
- */
+/** Decides the exchange once all members have reported. `ExchangeDecided` only serves logs and monitors. */
 function decideExchange(x: ViewFilterWork, group: string): void {
   const { config, self, state } = x
   const x2 = valueAt(state.filters, group, '182:13').exchange
@@ -866,7 +846,6 @@ function decideExchange(x: ViewFilterWork, group: string): void {
   }
 }
 
-/** spec/groups/view-filter.mu:214 */
 function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: Cause): void {
   const { self, state } = x
   const f = valueAt(state.filters, group, '215:13')
@@ -895,7 +874,7 @@ function installOrEvict(x: ViewFilterWork, group: string, coming: View, cause: C
   }
 }
 
-/** Begins to take part in a further group. (spec/groups/view-filter.mu:245) */
+/** Begins to take part in a further group. */
 function open(x: ViewFilterWork, group: string): void {
   const { config, state } = x
   // the group is known, or cannot be opened
@@ -909,7 +888,6 @@ function open(x: ViewFilterWork, group: string): void {
   }
 }
 
-/** spec/groups/view-filter.mu:251 */
 function beginRing(x: ViewFilterWork, group: string): void {
   const { state } = x
   state.filters = x.wrote(
@@ -933,14 +911,12 @@ function beginRing(x: ViewFilterWork, group: string): void {
   startExchange(x, group, null)
 }
 
-/** spec/groups/view-filter.mu:294 */
 function recordQuorum(x: ViewFilterWork, ringQuorate: boolean): void {
   const { state } = x
   state.verdict = x.wrote(41, ringQuorate && mostTakePart(x))
   state.early = x.wrote(42, null)
 }
 
-/** spec/groups/view-filter.mu:298 */
 function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
   const { state } = x
   state.filters = x.wrote(
@@ -956,7 +932,6 @@ function noteQuorum(x: ViewFilterWork, group: string, quorate: boolean): void {
   publish(x, group, QuorumIs$({ kind: 'QuorumIs', quorate }))
 }
 
-/** spec/groups/view-filter.mu:352 */
 function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report): void {
   const { state } = x
   // the message belongs to another exchange
@@ -977,7 +952,6 @@ function receiveReport(x: ViewFilterWork, group: string, peer: NodeId, r: Report
   decideExchange(x, group)
 }
 
-/** spec/groups/view-filter.mu:359 */
 function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Stamp): void {
   const { state } = x
   // the message belongs to another exchange
@@ -1012,7 +986,6 @@ function receiveReady(x: ViewFilterWork, group: string, peer: NodeId, stamp: Sta
   } else {}
 }
 
-/** spec/groups/view-filter.mu:372 */
 function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: NodeId): void {
   const { state } = x
   const f = valueAt(state.filters, group, '373:13')
@@ -1034,7 +1007,6 @@ function receiveWinner(x: ViewFilterWork, group: string, stamp: Stamp, who: Node
   }
 }
 
-/** spec/groups/view-filter.mu:383 */
 function receiveDown(
   x: ViewFilterWork,
   group: string,
@@ -1061,27 +1033,22 @@ function receiveDown(
   decideExchange(x, group)
 }
 
-/** spec/groups/view-filter.mu:117 */
 function standing({ state }: ViewFilterReading): Standing {
   return has(state.filters, '') ? valueAt(state.filters, '', '117:51').standing : 'Left'
 }
 
-/** spec/groups/view-filter.mu:118 */
 function view({ state }: ViewFilterReading): View | null {
   return has(state.filters, '') ? valueAt(state.filters, '', '118:44').view : null
 }
 
-/** spec/groups/view-filter.mu:119 */
 function company({ state }: ViewFilterReading): SortedSet<NodeId> {
   return has(state.filters, '') ? valueAt(state.filters, '', '119:51').company : emptySet<NodeId>()
 }
 
-/** spec/groups/view-filter.mu:120 */
 function pending({ state }: ViewFilterReading): List<string> {
   return has(state.filters, '') ? valueAt(state.filters, '', '120:52').pending : List.of<string>()
 }
 
-/** spec/groups/view-filter.mu:121 */
 function reason({ state }: ViewFilterReading): Reason {
   const it = has(state.filters, '') ? valueAt(state.filters, '', '122:31').stage : Ringless$({ kind: 'Ringless' })
   if (it.kind === 'Halted') {
@@ -1091,38 +1058,29 @@ function reason({ state }: ViewFilterReading): Reason {
   return 'Nobody'
 }
 
-/** spec/groups/view-filter.mu:139 */
 function memoryOf({ state }: ViewFilterReading, group: string): Memory | null {
   return group === '' ? state.memory : get(state.memories, group)
 }
 
-/** spec/groups/view-filter.mu:144 */
 function isUndecided({ state }: ViewFilterReading, group: string): boolean {
   return same(valueAt(state.filters, group, '144:39').stage, Reporting$({ kind: 'Reporting' })) ||
     valueAt(state.filters, group, '144:76').stage.kind === 'Halted'
 }
 
-/**
- * Any two quorums must share a node that stores views, so a majority of the participants is required too.
- * (spec/groups/view-filter.mu:304)
- */
+/** Any two quorums must share a node that stores views, so a majority of the participants is required too. */
 function mostTakePart({ config, state }: ViewFilterReading): boolean {
   const all = config.participants
   if (all === null) return true
   return 2 * size(state.members) > size(all)
 }
 
-/** spec/groups/view-filter.mu:308 */
 function takesPart({ config }: ViewFilterGiven, peer: NodeId): boolean {
   const all = config.participants
   if (all === null) return true
   return has(all, peer)
 }
 
-/**
- * The nodes among which an administrator can choose although a view is installed.
- * (spec/groups/view-filter.mu:327)
- */
+/** The nodes among which an administrator can choose although a view is installed. */
 function contenders(stage: FilterStage): SortedSet<NodeId> {
   if (stage.kind === 'Running') {
     const { nodes, superseded } = stage
@@ -1296,7 +1254,6 @@ const rules: Rules<ViewFilterConfig, ViewFilterState> = {
   draft: (before, write) => produce<ViewFilterState, Open<ViewFilterState>>(before, write),
 }
 
-/** spec/groups/view-filter.mu:54 */
 export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   hears: Restarted
     | Returns
@@ -1315,7 +1272,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'groups/view-filter',
-  hash: 'eb00dce3f6aab33237290566e73db9377e818a995d7494222c6f59911a85a9fd',
+  hash: $hashes['groups/view-filter.ViewFilter'],
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

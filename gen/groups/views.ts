@@ -67,6 +67,7 @@ import {
   ToGroupShape,
   mostViewGroups,
 } from '../groups/view-filter-messages.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -106,7 +107,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
 const file = 'spec/groups/views.mu'
 const { int, sum, valueAt } = partialOps(file)
 
-/** The result of a request. The names are those of cs_error_t. (spec/groups/views.mu:21) */
+/** The result of a request. The names are those of cs_error_t. */
 export type ViewResult =
   | 'Ok'
   | 'TryAgain'
@@ -119,7 +120,7 @@ export type ViewResult =
 
 /**
  * From a client, which the host identifies by a number: join the group, without state or with the state of `view`. With `opens`, the
- * group need not be configured. (spec/groups/views.mu:27)
+ * group need not be configured.
  */
 export type ViewJoin = Rec & {
   readonly kind: 'ViewJoin'
@@ -129,10 +130,9 @@ export type ViewJoin = Rec & {
   readonly opens: boolean
 }
 
-/** spec/groups/views.mu:28 */
 export type ViewLeave = Rec & { readonly kind: 'ViewLeave'; readonly client: number }
 
-/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/groups/views.mu:30) */
+/** Multicast this in the view that is installed, or in the next; `size` is in bytes. */
 export type ViewSend = Rec & {
   readonly kind: 'ViewSend'
   readonly client: number
@@ -140,15 +140,14 @@ export type ViewSend = Rec & {
   readonly size: number
 }
 
-/** The client has finalised or disconnected. (spec/groups/views.mu:32) */
+/** The client has finalised or disconnected. */
 export type ViewFinalize = Rec & { readonly kind: 'ViewFinalize'; readonly client: number }
 
-/** To a client: the result of its last request. (spec/groups/views.mu:35) */
+/** To a client: the result of its last request. */
 export type ViewAnswer = Rec & { readonly kind: 'ViewAnswer'; readonly client: number; readonly result: ViewResult }
 
 /**
  * To the client in the group: a membership event, a message of the view, and the number of its undelivered messages that were dropped.
- * (spec/groups/views.mu:37)
  */
 export type ViewEvent = Rec & {
   readonly kind: 'ViewEvent'
@@ -157,7 +156,6 @@ export type ViewEvent = Rec & {
   readonly event: Event
 }
 
-/** spec/groups/views.mu:38 */
 export type ViewDeliver = Rec & {
   readonly kind: 'ViewDeliver'
   readonly client: number
@@ -166,19 +164,14 @@ export type ViewDeliver = Rec & {
   readonly node: NodeId
 }
 
-/** spec/groups/views.mu:39 */
 export type ViewDropped = Rec & { readonly kind: 'ViewDropped'; readonly client: number; readonly count: number }
 
-/** To a client: its leave is complete. (spec/groups/views.mu:41) */
+/** To a client: its leave is complete. */
 export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: number }
 
-/**
- * The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted.
- * (spec/groups/views.mu:44)
- */
+/** The state of the local process. `Going` means that its leave is in flight, and `Outcast` that it was evicted. */
 export type Presence = 'Present' | 'Going' | 'Outcast'
 
-/** spec/groups/views.mu:45 */
 export type Process = Rec & { readonly client: number; readonly presence: Presence }
 
 export const ViewResultShape: EnumShape = {
@@ -408,7 +401,6 @@ function react(name: string): Reaction<ViewsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/views.mu:91 */
 function onViewJoin(x: ViewsWork, { client, group: name2, view: known, opens }: ViewJoin): void {
   const { state } = x
   const result = admission(x, client, name2, known, opens)
@@ -424,7 +416,6 @@ function onViewJoin(x: ViewsWork, { client, group: name2, view: known, opens }: 
   }
 }
 
-/** spec/groups/views.mu:132 */
 function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   const { state } = x
   const group = groupOf(x, client)
@@ -443,7 +434,6 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   }
 }
 
-/** spec/groups/views.mu:140 */
 function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const { state } = x
   if (!x.asked(7, groupOf(x, client) !== null)) return x.refuse(7) // its process is in no group
@@ -455,7 +445,6 @@ function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   } else {}
 }
 
-/** spec/groups/views.mu:159 */
 function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend): void {
   const { state } = x
   const group = groupOf(x, client)
@@ -478,7 +467,6 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   }
 }
 
-/** spec/groups/views.mu:179 */
 function onPublished(x: ViewsWork, { position, event, group }: Published): void {
   const { state } = x
   if (!x.asked(12, get(state.attendees, group) !== null)) return x.refuse(12) // no process is in the group here
@@ -497,7 +485,6 @@ function onPublished(x: ViewsWork, { position, event, group }: Published): void 
   } else {}
 }
 
-/** spec/groups/views.mu:187 */
 function onReceived(x: ViewsWork, { view, body: body2, from: from2, group }: Received): void {
   const { self, state } = x
   if (x.asked(17, from2 === self && has(state.owing, group))) {
@@ -514,7 +501,6 @@ function onReceived(x: ViewsWork, { view, body: body2, from: from2, group }: Rec
   } else {}
 }
 
-/** spec/groups/views.mu:198 */
 function onDropped(x: ViewsWork, { bodies, group }: Dropped): void {
   const { state } = x
   state.owing = x.wrote(22, dropKeys(state.owing, setOf<string>([group])))
@@ -525,7 +511,6 @@ function onDropped(x: ViewsWork, { bodies, group }: Dropped): void {
   } else {}
 }
 
-/** spec/groups/views.mu:203 */
 function onGone(x: ViewsWork, { group }: Gone): void {
   const { state } = x
   if (!x.asked(24, get(state.attendees, group) !== null)) return x.refuse(24) // no leave is pending
@@ -536,7 +521,6 @@ function onGone(x: ViewsWork, { group }: Gone): void {
   } else {}
 }
 
-/** spec/groups/views.mu:210 */
 function onCast(x: ViewsWork, { message, group }: Cast): void {
   const { config, state } = x
   // this node has no first group
@@ -556,7 +540,6 @@ function onCast(x: ViewsWork, { message, group }: Cast): void {
 
 /**
  * Nodes that disagree on the participants, or on whether the group is configured, do not hear each other. Their exchange never ends.
- * (spec/groups/views.mu:216)
  */
 function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   const { config } = x
@@ -582,16 +565,12 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/**
- * This machine forwards configuration changes, so that the filter receives them in order with the messages.
- * (spec/groups/views.mu:227)
- */
+/** This machine forwards configuration changes, so that the filter receives them in order with the messages. */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
   if (!x.asked(31, serves(x))) return x.refuse(31) // this node has no group with views
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
 }
 
-/** spec/groups/views.mu:231 */
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   const { state } = x
   if (!x.asked(32, serves(x))) return x.refuse(32) // this node has no group with views
@@ -600,7 +579,6 @@ function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
 }
 
-/** spec/groups/views.mu:237 */
 function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   // views are disabled, or the ring is an earlier one
@@ -612,7 +590,6 @@ function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   state.held = x.wrote(37, List.of<Payload>())
 }
 
-/** spec/groups/views.mu:244 */
 function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   const { state } = x
   if (!x.asked(38, serves(x))) return x.refuse(38) // this node has no group with views
@@ -623,10 +600,7 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   } else {}
 }
 
-/**
- * An evicted process leaves without a message, because the other nodes have already excluded it.
- * (spec/groups/views.mu:146)
- */
+/** An evicted process leaves without a message, because the other nodes have already excluded it. */
 function beginLeave(x: ViewsWork, group: string): void {
   const { state } = x
   if (x.asked(0, valueAt(state.attendees, group, '147:8').presence === 'Outcast')) {
@@ -640,51 +614,43 @@ function beginLeave(x: ViewsWork, group: string): void {
   }
 }
 
-/** spec/groups/views.mu:154 */
 function dismiss(x: ViewsWork, group: string): void {
   const { state } = x
   x.emit(ViewLeft$({ kind: 'ViewLeft', client: valueAt(state.attendees, group, '155:27').client }))
   state.attendees = x.wrote(2, dropKeys(state.attendees, setOf<string>([group])))
 }
 
-/** spec/groups/views.mu:79 */
 function keyOf({ config }: ViewsGiven, group: string): string {
   return config.group === group ? '' : group
 }
 
-/** spec/groups/views.mu:80 */
 function isConfigured({ config }: ViewsGiven, group: string): boolean {
   return config.group === group || has(config.further, group)
 }
 
-/** spec/groups/views.mu:81 */
 function serves({ config }: ViewsGiven): boolean {
   return config.group !== null || config.opens
 }
 
-/** spec/groups/views.mu:82 */
 function groupOf({ state }: ViewsReading, client: number): string | null {
   return first(
     new List<string>(pairs(state.attendees).filter(([key, one]) => one.client === client).map(([key, one]) => key)),
   )
 }
 
-/** The first group, as properties read it. (spec/groups/views.mu:85) */
+/** The first group, as properties read it. */
 function ours({ state }: ViewsReading): Process | null {
   return get(state.attendees, '')
 }
 
-/** spec/groups/views.mu:86 */
 function evicted({ state }: ViewsReading): boolean {
   return has(state.evictedFrom, '')
 }
 
-/** spec/groups/views.mu:87 */
 function owed({ state }: ViewsReading): List<number> {
   return get(state.owing, '') ?? List.of<number>()
 }
 
-/** spec/groups/views.mu:106 */
 function admission(x: ViewsReading, client: number, name2: string, known: ViewId | null, opens: boolean): ViewResult {
   const { config, state } = x
   if (!isConfigured(x, name2) && !(opens && config.opens && name2 !== '')) {
@@ -727,7 +693,7 @@ function admission(x: ViewsReading, client: number, name2: string, known: ViewId
 
 /**
  * Checks a join with state. After an eviction only a clean process may join, and the view's lineage cannot have started on a
- * later ring than the current one. (spec/groups/views.mu:127)
+ * later ring than the current one.
  */
 function checkRejoin({ state }: ViewsReading, group: string, view: ViewId): ViewResult {
   const now = state.ring
@@ -735,7 +701,6 @@ function checkRejoin({ state }: ViewsReading, group: string, view: ViewId): View
   return has(state.evictedFrom, group) ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
 }
 
-/** spec/groups/views.mu:172 */
 function capacity({ config }: ViewsGiven, sizes: List<number>, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
@@ -823,7 +788,6 @@ const rules: Rules<ViewsConfig, ViewsState> = {
   draft: (before, write) => produce<ViewsState, Open<ViewsState>>(before, write),
 }
 
-/** spec/groups/views.mu:53 */
 export const Views: Machine<ViewsConfig, ViewsState, {
   hears: ViewJoin
     | ViewLeave
@@ -858,7 +822,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'groups/views',
-  hash: '7b2477a610bb8fa73720d9b5b10863d5ae977ed3b0ef913665a33a4ff461ab91',
+  hash: $hashes['groups/views.Views'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -15,12 +15,11 @@ import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } 
 const file = 'spec/policy/cib.mu'
 const { valueAt } = partialOps(file)
 
-/** The variant of a resource. (spec/policy/cib.mu:8) */
+/** The variant of a resource. */
 export type Sort = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
 
 /**
  * A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are its XML attributes, `blocks` its meta_attributes.
- * (spec/policy/cib.mu:11)
  */
 export type Operation = Rec & {
   readonly name: string
@@ -30,7 +29,6 @@ export type Operation = Rec & {
   readonly blocks: List<Block>
 }
 
-/** spec/policy/cib.mu:13 */
 export type ResourceEntry = Rec & {
   readonly name: string
   readonly sort: Sort
@@ -46,7 +44,7 @@ export type ResourceEntry = Rec & {
 /**
  * One entry of operation history (`lrm_rsc_op`). `code` is the agent's exit code and `expected` the expected one, or -1 if
  * unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `isLastFailure` marks the last_failure
- * entry. `source` and `target` are the nodes of a migration. (spec/policy/cib.mu:28)
+ * entry. `source` and `target` are the nodes of a migration.
  */
 export type Outcome = Rec & {
   readonly task: string
@@ -65,7 +63,6 @@ export type Outcome = Rec & {
 /**
  * How the current parameters compare with an operation's recorded digests: unchanged, different only in private parameters, no
  * digest recorded, changed so that a reload suffices, or changed so that a restart is needed.
- * (spec/policy/cib.mu:44)
  */
 export type Change = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarting'
 
@@ -74,7 +71,7 @@ export type Change = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarti
  *
  * Only Muster's controller sets the last two fields (see `cluster/outcomes`). `changedSinceStart` compares the parameters that the resource
  * runs with to the configured ones: it is `None` if they are equal, and `Unrecorded` until they have been compared. `cleanedUp`: an
- * operator has asked for another probe. (spec/policy/cib.mu:51)
+ * operator has asked for another probe.
  */
 export type History = Rec & {
   readonly name: string
@@ -89,7 +86,7 @@ export type History = Rec & {
 
 /**
  * The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
- * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:64)
+ * only for display: the scheduler adds the counts up.
  */
 export type Failures = Rec & {
   readonly name: string
@@ -101,12 +98,12 @@ export type Failures = Rec & {
   readonly reason: string
 }
 
-/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:75) */
+/** A promotion score that an agent has set on a node. */
 export type Promotion = Rec & { readonly name: string; readonly number: number | null; readonly score: number }
 
 /**
  * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
- * not in it; -1: it never was). (spec/policy/cib.mu:79)
+ * not in it; -1: it never was).
  */
 export type Peer = Rec & {
   readonly member: number
@@ -118,7 +115,6 @@ export type Peer = Rec & {
 
 /**
  * A node with its attributes and status. `failures`, `promotions` and `health` are parsed copies of some of those attributes.
- * (spec/policy/cib.mu:82)
  */
 export type NodeEntry = Rec & {
   readonly name: string
@@ -130,12 +126,11 @@ export type NodeEntry = Rec & {
   readonly peer: Peer | null
 }
 
-/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:94) */
+/** One side of a colocation. `role` is 0 if none is given. */
 export type Party = Rec & { readonly resource: number; readonly role: number }
 
 /**
  * A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
- * (spec/policy/cib.mu:97)
  */
 export type Location = Rec & {
   readonly name: string
@@ -147,7 +142,6 @@ export type Location = Rec & {
   readonly discovery: string
 }
 
-/** spec/policy/cib.mu:98 */
 export type Colocation = Rec & {
   readonly name: string
   readonly dependent: Party
@@ -157,12 +151,11 @@ export type Colocation = Rec & {
   readonly influence: boolean | null
 }
 
-/** The `kind` of an ordering constraint. (spec/policy/cib.mu:107) */
+/** The `kind` of an ordering constraint. */
 export type Strength = 'Mandatory' | 'Optional' | 'Serialize'
 
 /**
  * An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
- * (spec/policy/cib.mu:109)
  */
 export type Order = Rec & {
   readonly name: string
@@ -179,7 +172,6 @@ export type Order = Rec & {
  * An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which matter
  * for a start or promote in the forward and the inverse ordering respectively. Otherwise only `neighbours` are ordered: a sequential
  * set takes part with its member nearest to the other set, and any other set with all its members.
- * (spec/policy/cib.mu:122)
  */
 export type Among = Rec & {
   readonly order: Order
@@ -188,7 +180,7 @@ export type Among = Rec & {
   readonly neighbours: boolean
 }
 
-/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:124) */
+/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. */
 export type Ticket = Rec & {
   readonly ticket: string
   readonly resource: number
@@ -198,7 +190,6 @@ export type Ticket = Rec & {
 
 /**
  * All date expressions of a CIB, the resources whose parameters depend on one, and the time at which they were evaluated.
- * (spec/policy/cib.mu:126)
  */
 export type Calendar = Rec & {
   readonly dates: SortedSet<DateExpression>
@@ -206,7 +197,7 @@ export type Calendar = Rec & {
   readonly time: LocalTime
 }
 
-/** The stop or the demotion of all instances of a primitive. (spec/policy/cib.mu:128) */
+/** The stop or the demotion of all instances of a primitive. */
 export type Lowering = Rec & { readonly name: string; readonly task: string }
 
 /**
@@ -216,7 +207,7 @@ export type Lowering = Rec & { readonly name: string; readonly task: string }
  * - `awaits`: for each lowering, those that had to end before it.
  * - `created`: the primitives that the change has added. They may be the deleted ones under other names.
  * - `deferred`: the remaining primitives that may need what the deleted ones occupy.
- * - `tickets`: the tickets on which the deleted ones depended. (spec/policy/cib.mu:136)
+ * - `tickets`: the tickets on which the deleted ones depended.
  */
 export type Deletion = Rec & {
   readonly operations: SortedMap<string, List<Operation>>
@@ -229,7 +220,7 @@ export type Deletion = Rec & {
 /**
  * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
  * its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that a CIB which an earlier release has stored keeps its format.
- * `Deleted` comes first, and only in the controller's replica. (spec/policy/cib.mu:146)
+ * `Deleted` comes first, and only in the controller's replica.
  */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
@@ -241,10 +232,7 @@ export type Constraint =
   | Rec & { readonly kind: 'DateRules'; readonly _1: Calendar }
   | Rec & { readonly kind: 'Deleted'; readonly _1: SortedSet<Deletion> }
 
-/**
- * `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
- * (spec/policy/cib.mu:157)
- */
+/** `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options. */
 export type Cib = Rec & {
   readonly now: number
   readonly quorate: boolean
@@ -548,7 +536,6 @@ export const CibShape: RecordShape = {
   ],
 }
 
-/** spec/policy/cib.mu:172 */
 export function deletionsIn(cib: Cib): SortedSet<Deletion> {
   const it = first(cib.constraints)
   if (it !== null && it.kind === 'Deleted') {
@@ -558,7 +545,7 @@ export function deletionsIn(cib: Cib): SortedSet<Deletion> {
   return emptySet<Deletion>()
 }
 
-/** The stop and demote operations that a deleted resource had. (spec/policy/cib.mu:178) */
+/** The stop and demote operations that a deleted resource had. */
 export function formerOperations(cib: Cib, name2: string): List<Operation> {
   return first(
     new List<List<Operation>>(

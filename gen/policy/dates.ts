@@ -12,22 +12,15 @@ import { List, type Rec, type SortedMap, type SortedSet, setOf } from '../../src
 const file = 'spec/policy/dates.mu'
 const { div, int, itemAt, max, mod, range } = partialOps(file)
 
-/**
- * A reading of a clock: seconds since 1970, and the seconds by which its time zone is ahead of UTC.
- * (spec/policy/dates.mu:4)
- */
+/** A reading of a clock: seconds since 1970, and the seconds by which its time zone is ahead of UTC. */
 export type LocalTime = Rec & { readonly utc: number; readonly offset: number }
 
 /**
  * A point in time, in seconds since 1970. If it was written without a zone, it is `local`: `seconds` then counts in local time.
- * (spec/policy/dates.mu:7)
  */
 export type Instant = Rec & { readonly seconds: number; readonly local: boolean }
 
-/**
- * The attributes of a `date_spec`. Weekdays count from Monday, and weeks and their years are those of ISO 8601.
- * (spec/policy/dates.mu:10)
- */
+/** The attributes of a `date_spec`. Weekdays count from Monday, and weeks and their years are those of ISO 8601. */
 export type CalendarUnit =
   | 'Seconds'
   | 'Minutes'
@@ -40,13 +33,10 @@ export type CalendarUnit =
   | 'Weeks'
   | 'WeekYears'
 
-/** A range that includes its bounds. `None` leaves it open. (spec/policy/dates.mu:13) */
+/** A range that includes its bounds. `None` leaves it open. */
 export type Bounds = Rec & { readonly least: number | null; readonly most: number | null }
 
-/**
- * `Period` is `gt`, `lt` or `in_range`; it includes `since`, but not `until`. `Recurrence` is a `date_spec`.
- * (spec/policy/dates.mu:16)
- */
+/** `Period` is `gt`, `lt` or `in_range`; it includes `since`, but not `until`. `Recurrence` is a `date_spec`. */
 export type DateExpression =
   | Rec & { readonly kind: 'Period'; readonly since: Instant | null; readonly until: Instant | null }
   | Rec & { readonly kind: 'Recurrence'; readonly units: SortedMap<CalendarUnit, Bounds> }
@@ -112,7 +102,6 @@ export const DateExpressionShape: EnumShape = {
 
 export const secondsPerDay: number = 86400
 
-/** spec/policy/dates.mu:20 */
 export function holdsAt(expression: DateExpression, time: LocalTime): boolean {
   if (expression.kind === 'Period') {
     const { since, until } = expression
@@ -125,10 +114,7 @@ export function holdsAt(expression: DateExpression, time: LocalTime): boolean {
   )
 }
 
-/**
- * The next times, in UTC, at which the expression may change, if the zone's offset stays the same.
- * (spec/policy/dates.mu:26)
- */
+/** The next times, in UTC, at which the expression may change, if the zone's offset stays the same. */
 export function nextChanges(expression: DateExpression, time: LocalTime): SortedSet<number> {
   if (expression.kind === 'Period') {
     const { since, until } = expression
@@ -145,18 +131,16 @@ export function nextChanges(expression: DateExpression, time: LocalTime): Sorted
   )
 }
 
-/** spec/policy/dates.mu:32 */
 export function utcOf(instant: Instant | null, time: LocalTime): number | null {
   if (instant !== null) return instant.local ? int(instant.seconds - time.offset, '33:43') : instant.seconds
   return null
 }
 
-/** spec/policy/dates.mu:37 */
 export function isWithin(value: number, bounds: Bounds): boolean {
   return (bounds.least ?? value) <= value && value <= (bounds.most ?? value)
 }
 
-/** A unit's value changes only at multiples of this many seconds. (spec/policy/dates.mu:40) */
+/** A unit's value changes only at multiples of this many seconds. */
 export function stepOf(unit: CalendarUnit): number {
   if (unit === 'Seconds') return 1
   if (unit === 'Minutes') return 60
@@ -164,10 +148,7 @@ export function stepOf(unit: CalendarUnit): number {
   return secondsPerDay
 }
 
-/**
- * `local` is in seconds since 1970. A week belongs to the year that has its Thursday.
- * (spec/policy/dates.mu:48)
- */
+/** `local` is in seconds since 1970. A week belongs to the year that has its Thursday. */
 export function valueOfUnit(unit: CalendarUnit, local: number): number {
   const day = div(local, secondsPerDay, '49:13')
   const weekday = mod(int(day + 3, '50:18'), 7, '50:17') + 1
@@ -187,7 +168,7 @@ export function valueOfUnit(unit: CalendarUnit, local: number): number {
   return yearOf(thursday)
 }
 
-/** The first day of a month of the Gregorian calendar, in days since 1970. (spec/policy/dates.mu:67) */
+/** The first day of a month of the Gregorian calendar, in days since 1970. */
 export function firstDayOf(year: number, month: number): number {
   const last2: number = month > 2 ? year : int(year - 1, '68:42')
   const leapDays = int(
@@ -201,7 +182,7 @@ export function firstDayOf(year: number, month: number): number {
   )
 }
 
-/** 400 years have 146,097 days, so the estimate is off by at most one year. (spec/policy/dates.mu:74) */
+/** 400 years have 146,097 days, so the estimate is off by at most one year. */
 export function yearOf(day: number): number {
   const estimate = int(1970 + div(int(400 * day, '75:26'), 146097, '75:26'), '75:18')
   return max(
@@ -214,7 +195,6 @@ export function yearOf(day: number): number {
   )
 }
 
-/** spec/policy/dates.mu:79 */
 export function monthOf(day: number): number {
   return size(new List<number>(range(1, 12, '79:54').items.filter(month => firstDayOf(yearOf(day), month) <= day)))
 }

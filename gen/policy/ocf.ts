@@ -14,10 +14,8 @@ import { promoted, started, stopped, unknown_ } from '../policy/state.ts'
 const file = 'spec/policy/ocf.mu'
 const { valueAt } = partialOps(file)
 
-/** spec/policy/ocf.mu:60 */
 export type InstanceHealth = 'Healthy' | 'Degraded' | 'Broken'
 
-/** spec/policy/ocf.mu:61 */
 export type MonitorFinding = Rec & { readonly role: number; readonly health: InstanceHealth }
 
 export const InstanceHealthShape: EnumShape = {
@@ -127,22 +125,22 @@ export const monitorFindings: SortedMap<number, MonitorFinding> = mapOf<number, 
   ],
 )
 
-/** The role that a monitor's exit code shows, or `unknown`. (spec/policy/ocf.mu:74) */
+/** The role that a monitor's exit code shows, or `unknown`. */
 export function roleShownBy(code: number): number {
   return has(monitorFindings, code) ? valueAt(monitorFindings, code, '74:66').role : unknown_
 }
 
-/** Whether a monitor has found the instance started or promoted, possibly degraded. (spec/policy/ocf.mu:77) */
+/** Whether a monitor has found the instance started or promoted, possibly degraded. */
 export function showsWorking(code: number): boolean {
   return roleShownBy(code) > stopped && valueAt(monitorFindings, code, '77:68').health !== 'Broken'
 }
 
-/** Whether a monitor has found the instance started or promoted, and not degraded. (spec/policy/ocf.mu:80) */
+/** Whether a monitor has found the instance started or promoted, and not degraded. */
 export function showsHealthy(code: number): boolean {
   return roleShownBy(code) > stopped && valueAt(monitorFindings, code, '80:68').health === 'Healthy'
 }
 
-/** Maps the degraded exit codes to the corresponding successes. (spec/policy/ocf.mu:83) */
+/** Maps the degraded exit codes to the corresponding successes. */
 export function effectiveExitCode(code: number): number {
   return code === exitDegraded ? exitOk : code === exitDegradedPromoted ? exitPromoted : code
 }

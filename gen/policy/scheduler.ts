@@ -87,11 +87,11 @@ const { itemAt } = partialOps(file)
 
 /**
  * An action of the graph, with the `inputs` that must complete before it. `missing` are inputs that are not in the graph, so the
- * action can never run. (spec/policy/scheduler.mu:63)
+ * action can never run.
  */
 export type Synapse = Rec & { readonly action: number; readonly inputs: List<number>; readonly missing: List<number> }
 
-/** The scheduler's result: the final state and the transition graph. (spec/policy/scheduler.mu:65) */
+/** The scheduler's result: the final state and the transition graph. */
 export type Transition = Rec & { readonly work: Work_; readonly synapses: List<Synapse> }
 
 export const SynapseShape: RecordShape = {
@@ -142,10 +142,7 @@ const Work$ = maker<Work_>(
   'shifts',
 )
 
-/**
- * Computes the transition for a CIB. The comment at the head of this file describes each stage.
- * (spec/policy/scheduler.mu:68)
- */
+/** Computes the transition for a CIB. The comment at the head of this file describes each stage. */
 export function schedule(cib: Cib): Transition {
   let work: Work_ = unpackConfiguration(cib)
   work = unpackHistory(work)
@@ -170,7 +167,7 @@ export function schedule(cib: Cib): Transition {
   return Transition$({ work, synapses: new List<Synapse>(graphOrder(work).items.map(a => synapse(work, a))) })
 }
 
-/** The synapse of an action of the graph. (spec/policy/scheduler.mu:93) */
+/** The synapse of an action of the graph. */
 export function synapse(work: Work_, a: number): Synapse {
   const all = size(itemAt(work.before, a, '95:8')) === 0
     ? noIndices
@@ -185,10 +182,7 @@ export function synapse(work: Work_, a: number): Synapse {
   })
 }
 
-/**
- * Builds the initial state from the options, nodes and resources, before any operation history is read.
- * (spec/policy/scheduler.mu:107)
- */
+/** Builds the initial state from the options, nodes and resources, before any operation history is read. */
 export function unpackConfiguration(cib: Cib): Work_ {
   const options = optionsOf(cib)
   let work: Work_ = Work$({
@@ -233,7 +227,7 @@ export function unpackConfiguration(cib: Cib): Work_ {
 
 /**
  * Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
- * is also banned from every node that is not marked exclusive for it. (spec/policy/scheduler.mu:145)
+ * is also banned from every node that is not marked exclusive for it.
  */
 export function applyThresholdsAndDiscovery(work: Work_): Work_ {
   let work2: Work_ = work

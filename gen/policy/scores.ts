@@ -14,29 +14,24 @@ const { fdiv, float, int, itemAt } = partialOps(file)
 
 export const infinity: number = 1000000
 
-/** spec/policy/scores.mu:6 */
 export function clamped(a: number): number {
   return Math.max(negate(infinity), Math.min(infinity, a))
 }
 
-/**
- * Adds two scores, saturating at INFINITY. -INFINITY takes precedence over +INFINITY.
- * (spec/policy/scores.mu:9)
- */
+/** Adds two scores, saturating at INFINITY. -INFINITY takes precedence over +INFINITY. */
 export function plus(a: number, b: number): number {
   return a <= negate(infinity) || b <= negate(infinity)
     ? negate(infinity)
     : a >= infinity || b >= infinity ? infinity : clamped(int(a + b, '12:16'))
 }
 
-/** The weight with which a colocation of this score passes preferences on. (spec/policy/scores.mu:15) */
+/** The weight with which a colocation of this score passes preferences on. */
 export function weightOf(score: number): number {
   return fdiv(float32(score), float32(infinity), '15:36')
 }
 
 /**
  * Multiplies a score by a weight. If neither is zero, a product that rounds to zero becomes 1 or -1, by the sign of the weight.
- * (spec/policy/scores.mu:18)
  */
 export function weightedScore(score: number, weight: number): number {
   const part = rounded(float(weight * float32(score), '19:22'))
@@ -46,7 +41,7 @@ export function weightedScore(score: number, weight: number): number {
   return weight > 0 ? 1 : -1
 }
 
-/** Sets the scores of all allowed nodes except `nodes` to -INFINITY. (spec/policy/scores.mu:25) */
+/** Sets the scores of all allowed nodes except `nodes` to -INFINITY. */
 export function onlyOn(scores: List<number | null>, nodes: SortedSet<number | null>): List<number | null> {
   return new List<number | null>(
     indices(scores).items.map(

@@ -16,7 +16,6 @@ const { itemAt, replaceAt, round } = partialOps(file)
 
 /**
  * An action of the graph. `inputs` are the indices of the actions that it waits for, and `fails` injects a failure.
- * (spec/policy/simulation.mu:7)
  */
 export type Cue = Rec & {
   readonly inputs: List<number>
@@ -40,7 +39,6 @@ export const CueShape: RecordShape = {
 /**
  * The indices of the actions in execution order. The graph is scanned until no further action can run. A failure aborts the
  * transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
- * (spec/policy/simulation.mu:11)
  */
 export function executionOrder(actions: List<Cue>): List<number> {
   let completed: List<boolean> = new List<boolean>(actions.items.map(() => false))

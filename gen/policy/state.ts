@@ -27,19 +27,13 @@ import { type Value, ValueShape } from '../policy/values.ts'
 const file = 'spec/policy/state.mu'
 const { itemAt, max, nested, round } = partialOps(file)
 
-/**
- * The values of no-quorum-policy: ignore, freeze, stop (`StopResources`), demote and fence.
- * (spec/policy/state.mu:21)
- */
+/** The values of no-quorum-policy: ignore, freeze, stop (`StopResources`), demote and fence. */
 export type Policy = 'Ignore' | 'Freeze' | 'Halt' | 'DemoteAll' | 'FenceAll'
 
-/**
- * The values of placement-strategy: default (`ByScore`), utilization (`ByUtilization`), balanced and minimal.
- * (spec/policy/state.mu:24)
- */
+/** The values of placement-strategy: default (`ByScore`), utilization (`ByUtilization`), balanced and minimal. */
 export type Placement = 'ByScore' | 'ByRoom' | 'Balanced' | 'Minimal'
 
-/** The cluster options; unpack/options.mu maps each to its name in the CIB. (spec/policy/state.mu:27) */
+/** The cluster options; unpack/options.mu maps each to its name in the CIB. */
 export type Options = Rec & {
   readonly quorate: boolean
   readonly policy: Policy
@@ -64,11 +58,10 @@ export type Options = Rec & {
 
 /**
  * The kind of a node: a cluster node (`ClusterMember`), a remote node, or a guest node, which includes bundle nodes.
- * (spec/policy/state.mu:56)
  */
 export type Reach = 'Member' | 'Remote' | 'Guest'
 
-/** A node and its state. (spec/policy/state.mu:63) */
+/** A node and its state. */
 export type Host = Rec & {
   readonly name: string
   readonly reach: Reach
@@ -94,12 +87,11 @@ export type Host = Rec & {
   readonly free: SortedMap<string, number>
 }
 
-/** The values of resource-discovery. (spec/policy/state.mu:102) */
+/** The values of resource-discovery. */
 export type Discovery = 'Always' | 'Never' | 'Exclusive'
 
 /**
  * A primitive, group, clone or bundle. Each instance of a clone is a resource of its own, with an instance `number`.
- * (spec/policy/state.mu:105)
  */
 export type Resource = Rec & {
   readonly name: string
@@ -163,7 +155,6 @@ export type Resource = Rec & {
 
 /**
  * One replica of a bundle: its container, IP address, connection resource, the instance inside it, and its bundle node.
- * (spec/policy/state.mu:194)
  */
 export type Replica = Rec & {
   readonly container: number
@@ -173,18 +164,14 @@ export type Replica = Rec & {
   readonly host: number | null
 }
 
-/** spec/policy/state.mu:196 */
 export type Migration = Rec & { readonly source: number; readonly target: number }
 
-/**
- * The `requires` meta-attribute: the precondition for starting or promoting a resource.
- * (spec/policy/state.mu:198)
- */
+/** The `requires` meta-attribute: the precondition for starting or promoting a resource. */
 export type Need = 'Nothing' | 'Quorum' | 'Fencing'
 
 /**
  * The operation of an action. `Running`, `Stopped`, `Promoted`, `Demoted` and `Notified` are pseudo-actions that mark
- * completion. (spec/policy/state.mu:202)
+ * completion.
  */
 export type Task =
   | 'Monitor'
@@ -216,7 +203,6 @@ export type Task =
  * An operation key, which identifies an action of a resource or node. For a notification, `notifiedTask` is the notified task and
  * `qualifier` is pre, post, confirmed-pre or confirmed-post. `qualifier` also holds the constraint or set ID for
  * `CloneMinRunnable` and `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
- * (spec/policy/state.mu:235)
  */
 export type Key = Rec & {
   readonly task: Task
@@ -225,12 +211,11 @@ export type Key = Rec & {
   readonly moment: string
 }
 
-/** Identifies an action that belongs to no resource, such as fencing or a shutdown. (spec/policy/state.mu:238) */
+/** Identifies an action that belongs to no resource, such as fencing or a shutdown. */
 export type Event = Rec & { readonly host: number | null; readonly key: Key }
 
 /**
  * An action that may become part of the graph. It is required unless `optional` is set. `task` is that of `key`, or else `Cancel`.
- * (spec/policy/state.mu:241)
  */
 export type Action = Rec & {
   readonly resource: number | null
@@ -255,7 +240,6 @@ export type Action = Rec & {
 /**
  * A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). graph/ordering-flags.mu
  * and graph/propagation.mu apply the flags, and graph/synapses.mu reads them to choose inputs.
- * (spec/policy/state.mu:270)
  */
 export type Bond =
   | 'After'
@@ -280,27 +264,20 @@ export type Bond =
   | 'SameNodeRequired'
   | 'Unmigrated'
 
-/**
- * An ordering relation between two actions, with its flags. A relation without flags is disabled.
- * (spec/policy/state.mu:315)
- */
+/** An ordering relation between two actions, with its flags. A relation without flags is disabled. */
 export type Tie = Rec & { readonly first: number; readonly next: number; readonly bonds: SortedSet<Bond> }
 
 /**
  * One end of an ordering: a particular action (`OneAction`), or all actions of a resource that have a key (`ByKey`).
- * (spec/policy/state.mu:318)
  */
 export type End =
   | Rec & { readonly kind: 'Done'; readonly action: number }
   | Rec & { readonly kind: 'Any'; readonly resource: number; readonly key: Key }
 
-/**
- * An ordering that graph/relations.mu expands into `ActionRelation`s once all actions exist.
- * (spec/policy/state.mu:320)
- */
+/** An ordering that graph/relations.mu expands into `ActionRelation`s once all actions exist. */
 export type Ordering = Rec & { readonly first: End; readonly next: End; readonly bonds: SortedSet<Bond> }
 
-/** A location constraint, evaluated to a score for each node that it matches. (spec/policy/state.mu:323) */
+/** A location constraint, evaluated to a score for each node that it matches. */
 export type Spot = Rec & {
   readonly name: string
   readonly resource: number
@@ -312,7 +289,6 @@ export type Spot = Rec & {
 /**
  * A colocation of `dependent` with `primary`, on nodes with the same value of `attribute`. `explicit` is false for the implicit
  * colocations between group members. With `influence`, the dependent's preferences count even if the primary is already active.
- * (spec/policy/state.mu:327)
  */
 export type Pull = Rec & {
   readonly name: string
@@ -329,14 +305,13 @@ export type Pull = Rec & {
 /**
  * The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
  * `variant` is that of the resource being assigned, which may be an ancestor of `resource`.
- * (spec/policy/state.mu:341)
  */
 export type Shown = Rec & { readonly sort: Sort; readonly resource: number; readonly scores: List<number | null> }
 
-/** The node and the final promotion score of a clone instance, for the same output. (spec/policy/state.mu:343) */
+/** The node and the final promotion score of a clone instance, for the same output. */
 export type Chosen = Rec & { readonly resource: number; readonly host: number | null; readonly score: number }
 
-/** One contribution to a resource's score on a node, with its explanation. (spec/policy/state.mu:346) */
+/** One contribution to a resource's score on a node, with its explanation. */
 export type Reason = Rec & {
   readonly resource: number
   readonly host: number
@@ -344,7 +319,7 @@ export type Reason = Rec & {
   readonly because: string
 }
 
-/** A logged change of a resource's scores: on one node, or on all nodes at once. (spec/policy/state.mu:349) */
+/** A logged change of a resource's scores: on one node, or on all nodes at once. */
 export type Shift =
   | Rec & { readonly kind: 'OnOne'; readonly reason: Reason }
   | Rec & {
@@ -357,7 +332,6 @@ export type Shift =
 
 /**
  * The state that passes through all stages. Variables of this type are called `work`, after Pacemaker's term "working set".
- * (spec/policy/state.mu:354)
  */
 export type Work_ = Rec & {
   readonly cib: Cib
@@ -836,23 +810,19 @@ export const noIndices: List<number> = List.of<number>()
 /**
  * Whether a node is a full cluster node, in the corosync membership. A satellite, which is Muster's remote node without a
  * connection resource (see unpack/nodes.mu), is a `ClusterMember` that is not in it.
- * (spec/policy/state.mu:60)
  */
 export function isClusterNode(node: Host): boolean {
   return node.reach === 'Member' && !has(node.attributes, '#satellite')
 }
 
-/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:393) */
+/** All resources with this ID: several if it is cloned. */
 export function allNamed(work: Work_, name2: string): List<number> {
   const e = get(work.entries, name2)
   if (e !== null) return itemAt(work.namesakes, e, '394:14')
   return List.of<number>()
 }
 
-/**
- * The outermost ancestor of a resource, or the resource itself. The search stops below a bundle.
- * (spec/policy/state.mu:399)
- */
+/** The outermost ancestor of a resource, or the resource itself. The search stops below a bundle. */
 export function topOf(work: Work_, r: number): number {
   let at2: number = r
   for (let turn = 0; itemAt(work.resources, at2, '401:9').parent !==
@@ -863,14 +833,14 @@ export function topOf(work: Work_, r: number): number {
   return at2
 }
 
-/** Whether a node can run resources. (spec/policy/state.mu:408) */
+/** Whether a node can run resources. */
 export function available(h: Host): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
 /**
  * The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
- * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:413)
+ * resource requires fencing, a clean online node is preferred.
  */
 export function activeNodeOf(work: Work_, r: number): number | null {
   const resource = itemAt(work.resources, r, '414:18')
@@ -896,10 +866,7 @@ export function activeNodeOf(work: Work_, r: number): number | null {
   }
 }
 
-/**
- * The current role of a primitive, or the highest role among the members of a group or clone.
- * (spec/policy/state.mu:427)
- */
+/** The current role of a primitive, or the highest role among the members of a group or clone. */
 export function roleOf(work: Work_, r: number): number {
   return nested(
     () => {
@@ -916,7 +883,7 @@ export function roleOf(work: Work_, r: number): number {
   )
 }
 
-/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:433) */
+/** Like `roleOf`, for the role after the transition. */
 export function nextRoleOf(work: Work_, r: number): number {
   return nested(
     () => {
@@ -933,7 +900,7 @@ export function nextRoleOf(work: Work_, r: number): number {
   )
 }
 
-/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:439) */
+/** The nodes to which the primitives of a resource are assigned. */
 export function assignedNodesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
@@ -957,7 +924,7 @@ export function assignedNodesOf(work: Work_, r: number): List<number> {
   )
 }
 
-/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:457) */
+/** The assigned node of a resource, or None unless there is exactly one. */
 export function assignedNodeOf(work: Work_, r: number): number | null {
   if (size(itemAt(work.resources, r, '458:6').members) === 0) {
     return itemAt(work.resources, r, '458:47').place

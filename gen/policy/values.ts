@@ -16,7 +16,7 @@ const { int, nested } = partialOps(file)
 
 /**
  * A value in lower case, with each interpretation that it permits: as a boolean, a score, a duration in milliseconds, its
- * leading integer (`number`), and a decimal number times 1,000 (`thousandths`). (spec/policy/values.mu:8)
+ * leading integer (`number`), and a decimal number times 1,000 (`thousandths`).
  */
 export type Value = Rec & {
   readonly text: string
@@ -29,16 +29,14 @@ export type Value = Rec & {
 
 /**
  * The `type` of a comparison: string, integer or number. Values that cannot be parsed so are compared as strings.
- * (spec/policy/values.mu:11)
  */
 export type Kind = 'Text' | 'Whole' | 'Decimal'
 
-/** spec/policy/values.mu:13 */
 export type Test = 'Defined' | 'Undefined' | 'Equal' | 'Unequal' | 'Less' | 'AtMost' | 'More' | 'AtLeast'
 
 /**
  * A rule or expression. `Known` is a constant. `than` is the value to compare with. `Dated` is a date expression with its truth at
- * the scheduler's time, which the CIB reader or the controller sets. (spec/policy/values.mu:17)
+ * the scheduler's time, which the CIB reader or the controller sets.
  */
 export type Rule =
   | Rec & { readonly kind: 'All'; readonly parts: List<Rule> }
@@ -60,10 +58,7 @@ export type Rule =
   | Rec & { readonly kind: 'Operation'; readonly name: string; readonly interval: number | null }
   | Rec & { readonly kind: 'Dated'; readonly expression: DateExpression; readonly holds: boolean }
 
-/**
- * The context in which a rule is evaluated: node attributes, a resource agent and an operation.
- * (spec/policy/values.mu:27)
- */
+/** The context in which a rule is evaluated: node attributes, a resource agent and an operation. */
 export type About = Rec & {
   readonly attributes: SortedMap<string, Value>
   readonly class: string
@@ -73,7 +68,7 @@ export type About = Rec & {
   readonly interval: number
 }
 
-/** A name-value set, which applies if its rule holds. (spec/policy/values.mu:37) */
+/** A name-value set, which applies if its rule holds. */
 export type Block = Rec & { readonly rule: Rule; readonly values: SortedMap<string, Value> }
 
 export const ValueShape: RecordShape = {
@@ -185,7 +180,6 @@ export const emptyContext: About = About$({
   interval: 0,
 })
 
-/** spec/policy/values.mu:49 */
 export function holds(rule: Rule, context: About): boolean {
   return nested(
     () => {
@@ -222,10 +216,7 @@ export function holds(rule: Rule, context: About): boolean {
   )
 }
 
-/**
- * Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built.
- * (spec/policy/values.mu:63)
- */
+/** Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built. */
 export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boolean {
   if (rule.kind === 'Attribute') {
     const { name: name2, test, than, as: as2 } = rule
@@ -234,7 +225,6 @@ export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boole
   return holds(rule, alter(emptyContext, { attributes }))
 }
 
-/** spec/policy/values.mu:68 */
 export function passesTest(value: Value | null, test: Test, than: Value, as2: Kind): boolean {
   if (value === null) return test === 'Undefined' || test === 'Unequal'
   if (test === 'Defined') return true
@@ -247,7 +237,7 @@ export function passesTest(value: Value | null, test: Test, than: Value, as2: Ki
   return compareValues(value, than, as2) >= 0
 }
 
-/** Compares two values; the result is negative if `a` is less. (spec/policy/values.mu:83) */
+/** Compares two values; the result is negative if `a` is less. */
 export function compareValues(a: Value, b: Value, as2: Kind): number {
   const x2: number | null = (as2 === 'Whole' ? a.number : as2 === 'Decimal' ? a.thousandths : null) as number | null
   const y: number | null = (as2 === 'Whole' ? b.number : as2 === 'Decimal' ? b.thousandths : null) as number | null
@@ -257,10 +247,7 @@ export function compareValues(a: Value, b: Value, as2: Kind): number {
   return a.text === b.text ? 0 : compare(a.text, b.text) < 0 ? -1 : 1
 }
 
-/**
- * Merges the sets whose rules hold. The first set that defines a name gives its value.
- * (spec/policy/values.mu:91)
- */
+/** Merges the sets whose rules hold. The first set that defines a name gives its value. */
 export function merged(valueSets: List<Block>, context: About): SortedMap<string, Value> {
   let all: SortedMap<string, Value> = emptyMap<string, Value>()
   for (const valueSet of valueSets.items) {
@@ -271,10 +258,7 @@ export function merged(valueSets: List<Block>, context: About): SortedMap<string
   return all
 }
 
-/**
- * Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`.
- * (spec/policy/values.mu:100)
- */
+/** Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`. */
 export function utilizationOf(values: SortedMap<string, Value>): SortedMap<string, number> {
   return mapOf<string, number>(
     pairs(values).filter(
@@ -285,7 +269,7 @@ export function utilizationOf(values: SortedMap<string, Value>): SortedMap<strin
 
 /**
  * Reads a boolean, with a default. `scoreValue`, `durationValue` (in milliseconds) and `textValue` (as text) do the same for their
- * types. (spec/policy/values.mu:105)
+ * types.
  */
 export function boolValue(values: SortedMap<string, Value>, name2: string, otherwise: boolean): boolean {
   const v = get(values, name2)
@@ -293,21 +277,18 @@ export function boolValue(values: SortedMap<string, Value>, name2: string, other
   return otherwise
 }
 
-/** spec/policy/values.mu:110 */
 export function scoreValue(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.score ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:115 */
 export function durationValue(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.ms ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:120 */
 export function textValue(values: SortedMap<string, Value>, name2: string, otherwise: string): string {
   const v = get(values, name2)
   if (v !== null) return v.text

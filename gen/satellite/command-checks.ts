@@ -15,7 +15,6 @@ const { valueAt } = partialOps(file)
 
 /**
  * The reason to refuse a command, if any. `present` lists the parents on this ring, including those without capacity.
- * (spec/satellite/command-checks.mu:8)
  */
 export function refusalOf(
   command: Steering,

@@ -18,14 +18,13 @@ const { div, int, itemAt, round, valueAt } = partialOps(file)
 
 /**
  * The group membership of ring members and satellites: the processes of each node, and the nodes with a process in each group.
- * (spec/satellite/event-log.mu:8)
  */
 export type Directory = Rec & {
   readonly byNode: SortedMap<NodeId, SortedSet<GroupPid>>
   readonly byGroup: SortedMap<string, SortedSet<NodeId>>
 }
 
-/** An event for satellites. (spec/satellite/event-log.mu:11) */
+/** An event for satellites. */
 export type News =
   | Rec & {
     readonly kind: 'Said'
@@ -49,7 +48,7 @@ export type News =
     readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
   }
 
-/** An event with its sequence number. (spec/satellite/event-log.mu:25) */
+/** An event with its sequence number. */
 export type Entry = Rec & { readonly place: Place; readonly news: News }
 
 export const DirectoryShape: RecordShape = {
@@ -103,22 +102,19 @@ export const EntryShape: RecordShape = {
   fields: [{ name: 'place', shape: PlaceShape }, { name: 'news', shape: NewsShape }],
 }
 
-/** spec/satellite/event-log.mu:27 */
 export function groupsOf(processes: SortedSet<GroupPid>): SortedSet<string> {
   return setOf<string>(processes.items.map(p => p.group))
 }
 
-/** spec/satellite/event-log.mu:28 */
 export function processesOf(directory: Directory, node: NodeId): SortedSet<GroupPid> {
   return get(directory.byNode, node) ?? emptySet<GroupPid>()
 }
 
-/** spec/satellite/event-log.mu:29 */
 export function nodesIn(directory: Directory, group: string): SortedSet<NodeId> {
   return get(directory.byGroup, group) ?? emptySet<NodeId>()
 }
 
-/** Replaces a node's processes. (spec/satellite/event-log.mu:32) */
+/** Replaces a node's processes. */
 export function withProcesses(directory: Directory, node: NodeId, processes: SortedSet<GroupPid>): Directory {
   if (same(processes, processesOf(directory, node))) {
     return directory
@@ -145,7 +141,7 @@ export function withProcesses(directory: Directory, node: NodeId, processes: Sor
   return result
 }
 
-/** The membership of these groups. (spec/satellite/event-log.mu:53) */
+/** The membership of these groups. */
 export function processesIn(directory: Directory, groups: SortedSet<string>): SortedMap<NodeId, SortedSet<GroupPid>> {
   let nodes: SortedSet<NodeId> = emptySet<NodeId>()
   for (const group of groups.items) {
@@ -158,7 +154,7 @@ export function processesIn(directory: Directory, groups: SortedSet<string>): So
 
 /**
  * The processes that are in these groups. Usually that is all of them, and returning `processes` itself lets logged snapshots share the
- * set. (spec/satellite/event-log.mu:61)
+ * set.
  */
 export function within_(processes: SortedSet<GroupPid>, groups: SortedSet<string>): SortedSet<GroupPid> {
   return processes.items.every(p => has(groups, p.group)) ? processes : only(processes, p2 => has(groups, p2.group))
@@ -166,7 +162,6 @@ export function within_(processes: SortedSet<GroupPid>, groups: SortedSet<string
 
 /**
  * Partitions satellites by their sets of groups, so that each distinct `GroupSnapshot` is built and encoded once.
- * (spec/satellite/event-log.mu:65)
  */
 export function byGroups(
   directory: Directory,
@@ -180,7 +175,6 @@ export function byGroups(
   return partition
 }
 
-/** spec/satellite/event-log.mu:74 */
 export function groupOf(payload: Payload): string | null {
   if (payload.kind === 'ProcJoin') {
     const { group } = payload
@@ -201,18 +195,12 @@ export function groupOf(payload: Payload): string | null {
   return null
 }
 
-/**
- * Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
- * (spec/satellite/event-log.mu:83)
- */
+/** Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use. */
 export function isRelayed(payload: Payload): boolean {
   return groupOf(payload) !== null || payload.kind === 'Note'
 }
 
-/**
- * The payload size of an event, in bytes. All events but group messages and their fragments count as 0.
- * (spec/satellite/event-log.mu:86)
- */
+/** The payload size of an event, in bytes. All events but group messages and their fragments count as 0. */
 export function weightOf(event: News): number {
   if (event.kind === 'Said' && event.payload.kind === 'GroupMcast') {
     const bytes = event.payload.size
@@ -225,7 +213,7 @@ export function weightOf(event: News): number {
   return 0
 }
 
-/** The number of entries up to and including `sequence`, by binary search. (spec/satellite/event-log.mu:93) */
+/** The number of entries up to and including `sequence`, by binary search. */
 export function countUpTo(entries: List<Entry>, sequence: Place): number {
   let low: number = 0
   let high: number = size(entries)
@@ -241,7 +229,7 @@ export function countUpTo(entries: List<Entry>, sequence: Place): number {
   return low
 }
 
-/** Whether the satellite is a recipient of the event. (spec/satellite/event-log.mu:104) */
+/** Whether the satellite is a recipient of the event. */
 export function isFor(event: News, satellite: NodeId): boolean {
   if (event.kind === 'Said') {
     const { audience } = event

@@ -29,7 +29,6 @@ const { div, int, min, range, valueAt } = partialOps(file)
 /**
  * The owner of a satellite. It starts without one (`NoParent`), is assigned to a parent (`AssignedTo`), is claimed by that parent
  * (`Claimed`), and is held once it has accepted (`Held`). `epoch` is the sequence number of the claim.
- * (spec/satellite/messages.mu:9)
  */
 export type Whose =
   | Rec & { readonly kind: 'Nobodys' }
@@ -45,7 +44,6 @@ export type Whose =
  * - `deliveredUpTo`: the number of its last delivered message in this incarnation.
  * - `processes`: its processes that are in groups.
  * - `gone`: it is unreachable, has shut down or was abandoned without quorum, and its processes have left their groups.
- * (spec/satellite/messages.mu:22)
  */
 export type Known = Rec & {
   readonly whose: Whose
@@ -59,7 +57,7 @@ export type Known = Rec & {
 
 /**
  * The replicated state, or one part of it during a transfer. `prefers`: the preferred parents of each satellite, best first.
- * `drained`: the parents that an operator has taken out of service. (spec/satellite/messages.mu:38)
+ * `drained`: the parents that an operator has taken out of service.
  */
 export type Knowledge = Rec & {
   readonly known: SortedMap<NodeId, Known>
@@ -75,7 +73,6 @@ export type Knowledge = Rec & {
  * - `openSessions`: the satellites with which it has an open session.
  * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
  * - `ringOffset`: the offset that it adds to ring sequence numbers, so that epochs still increase after ring ids have restarted.
- * (spec/satellite/messages.mu:51)
  */
 export type Stance = Rec & {
   readonly quorate: boolean
@@ -88,7 +85,7 @@ export type Stance = Rec & {
   readonly lead: number
 }
 
-/** The report of a parent that uses the earlier protocol. (spec/satellite/messages.mu:71) */
+/** The report of a parent that uses the earlier protocol. */
 export type Report = Rec & {
   readonly quorate: boolean
   readonly at: Place
@@ -99,7 +96,7 @@ export type Report = Rec & {
 
 /**
  * A satellite's entry in a `LegacyReport`. Both types keep the released names of the fields that `SyncReport` and `SatelliteEntry`
- * describe. (spec/satellite/messages.mu:80)
+ * describe.
  */
 export type Reported = Rec & {
   readonly whose: Whose
@@ -112,7 +109,6 @@ export type Reported = Rec & {
 
 /**
  * The contents of a satellite's `Welcome` and `OutboxReport`. `resumes`: it has received a `GroupSnapshot` in this incarnation.
- * (spec/satellite/messages.mu:90)
  */
 export type Arrival = Rec & {
   readonly life: number
@@ -121,7 +117,7 @@ export type Arrival = Rec & {
   readonly debt: Debt | null
 }
 
-/** The messages between parents. (spec/satellite/messages.mu:98) */
+/** The messages between parents. */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
   | Rec & { readonly kind: 'Claim'; readonly satellites: SortedSet<NodeId> }
@@ -145,16 +141,15 @@ export type Word =
   | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
   | Rec & { readonly kind: 'Overtakes'; readonly satellite: NodeId; readonly bond: Place; readonly reached: Place }
 
-/** Multicasts a message to all ring members, including this one. (spec/satellite/messages.mu:131) */
+/** Multicasts a message to all ring members, including this one. */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** Delivers a message, in the ring's total order. (spec/satellite/messages.mu:133) */
+/** Delivers a message, in the ring's total order. */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
 
 /**
  * A connection to a satellite that this parent has claimed. `incarnation` and `last` come from its `Welcome` (`incarnation` is 0 until
  * then). `outbox` holds its `OutboxReport` until the `Welcome` arrives. `last` is the satellite's position in the total order.
- * (spec/satellite/messages.mu:183)
  */
 export type Session = Rec & {
   readonly bond: Place
@@ -383,21 +378,17 @@ export const emptyTable: Knowledge = Knowledge$({
 /**
  * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `openSessions`. Earlier
  * releases ignore that id, whereas they could not decode a report with an additional field.
- * (spec/satellite/messages.mu:64)
  */
 export function supportsLastResort(parent: NodeId, summary: Stance): boolean {
   return has(summary.keeps, parent)
 }
 
-/**
- * A report's `at` without the ring offset, which one side of a partition may have raised on its own.
- * (spec/satellite/messages.mu:67)
- */
+/** A report's `at` without the ring offset, which one side of a partition may have raised on its own. */
 export function withoutOffset(summary: Stance): Place {
   return alter(summary.at, { ring: alter(summary.at.ring, { seq: int(summary.at.ring.seq - summary.lead, '68:55') }) })
 }
 
-/** The entry of a satellite that has never been adopted. (spec/satellite/messages.mu:136) */
+/** The entry of a satellite that has never been adopted. */
 export function newEntry(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
@@ -410,10 +401,7 @@ export function newEntry(): Known {
   })
 }
 
-/**
- * The parent to which a satellite is assigned, or which has claimed or holds it.
- * (spec/satellite/messages.mu:148)
- */
+/** The parent to which a satellite is assigned, or which has claimed or holds it. */
 export function parentOf(owner: Whose): NodeId | null {
   if (owner.kind === 'Nobodys') return null
   if (owner.kind === 'Due') {
@@ -430,7 +418,7 @@ export function parentOf(owner: Whose): NodeId | null {
 
 /**
  * The parent with the latest state: by `at`, then by `lastEventAt`. Ties go to the lowest id, so that all choose the same table even if
- * the tied parents have diverged. (spec/satellite/messages.mu:157)
+ * the tied parents have diverged.
  */
 export function mostRecentParent(reports: SortedMap<NodeId, Stance>): NodeId {
   let best: NodeId = min(keysOf(reports), '158:14')
@@ -444,10 +432,7 @@ export function mostRecentParent(reports: SortedMap<NodeId, Stance>): NodeId {
   return best
 }
 
-/**
- * Splits a set into parts of at most `satellitesPerMessage`. The empty set gives one empty part.
- * (spec/satellite/messages.mu:173)
- */
+/** Splits a set into parts of at most `satellitesPerMessage`. The empty set gives one empty part. */
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(

@@ -44,6 +44,7 @@ import {
 } from '../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { refusalOf } from '../satellite/command-checks.ts'
 import {
   type Directory,
@@ -666,7 +667,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
 
 /**
  * No claim has progressed in time, so those in progress no longer count against the window.
- * (spec/satellite/parent/ownership.mu:77)
+ * (spec/satellite/parent/ownership.mu)
  */
 function onStalled(x: ParentWork): void {
   const { state } = x
@@ -677,7 +678,7 @@ function onStalled(x: ParentWork): void {
 /**
  * Retries the next batch of absent satellites, round robin. The batch grows with the number that returned. In a `thorough` retry
  * every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
- * (spec/satellite/parent/ownership.mu:187)
+ * (spec/satellite/parent/ownership.mu)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -728,7 +729,7 @@ function onAgain(x: ParentWork): void {
 
 /**
  * A transitional configuration begins. From here on, partitions may deliver different messages.
- * (spec/satellite/parent/sync.mu:15)
+ * (spec/satellite/parent/sync.mu)
  */
 function onTransitional(x: ParentWork, { members: survivors }: Transitional): void {
   const { state } = x
@@ -737,13 +738,13 @@ function onTransitional(x: ParentWork, { members: survivors }: Transitional): vo
   state.ending = x.wrote(176, true)
 }
 
-/** spec/satellite/parent/sync.mu:21 */
+/** spec/satellite/parent/sync.mu */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
   state.straggling = x.wrote(177, now)
 }
 
-/** A new ring is installed, and the state exchange begins. (spec/satellite/parent/sync.mu:24) */
+/** A new ring is installed, and the state exchange begins. (spec/satellite/parent/sync.mu) */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   state.ring = x.wrote(178, installed)
@@ -757,7 +758,7 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
 
 /**
  * The report follows the synchronisation of services, so that votequorum has decided for this ring.
- * (spec/satellite/parent/sync.mu:51)
+ * (spec/satellite/parent/sync.mu)
  */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
@@ -766,7 +767,7 @@ function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   sendReport(x)
 }
 
-/** spec/satellite/parent/sync.mu:74 */
+/** spec/satellite/parent/sync.mu */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
   if (!x.asked(186, now !== state.quorate)) return x.refuse(186) // the quorum state is unchanged
@@ -778,7 +779,7 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
 
 /**
  * Quorum has not returned in time, so the processes of all satellites leave the local groups.
- * (spec/satellite/parent/sync.mu:217)
+ * (spec/satellite/parent/sync.mu)
  */
 function onGrace(x: ParentWork): void {
   const { state } = x
@@ -792,7 +793,7 @@ function onGrace(x: ParentWork): void {
   recordGap(x)
 }
 
-/** Collects the reports and the table of the state exchange. (spec/satellite/parent.mu:217) */
+/** Collects the reports and the table of the state exchange. */
 function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(190, !uneven(x))) return x.refuse(190) // the message belongs to an earlier ring
@@ -840,10 +841,7 @@ function onToldInWaiting(x: ParentWork, { word: content, from: from2 }: Told): v
   }
 }
 
-/**
- * Without quorum, only the messages that can restart the state exchange are applied.
- * (spec/satellite/parent.mu:247)
- */
+/** Without quorum, only the messages that can restart the state exchange are applied. */
 function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(200, !uneven(x))) return x.refuse(200) // the message belongs to an earlier ring
@@ -864,10 +862,7 @@ function onToldInIdle(x: ParentWork, { word: content, from: from2 }: Told): void
   }
 }
 
-/**
- * The replicated state machine: every parent applies each message at the same sequence number.
- * (spec/satellite/parent.mu:263)
- */
+/** The replicated state machine: every parent applies each message at the same sequence number. */
 function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): void {
   const { self, state } = x
   if (!x.asked(203, !uneven(x))) return x.refuse(203) // the message belongs to an earlier ring
@@ -995,7 +990,7 @@ function onToldInActing(x: ParentWork, { word: content, from: from2 }: Told): vo
 
 /**
  * During the state exchange, group traffic is logged but not forwarded.
- * (spec/satellite/parent/replay-buffer.mu:58)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
@@ -1018,7 +1013,7 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
   )
 }
 
-/** spec/satellite/parent/replay-buffer.mu:77 */
+/** spec/satellite/parent/replay-buffer.mu */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
@@ -1038,7 +1033,7 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
   }
 }
 
-/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent/replay-buffer.mu:91) */
+/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent/replay-buffer.mu) */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   // a satellite's message is logged when it is applied
@@ -1054,7 +1049,7 @@ function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void
 
 /**
  * Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
- * locally. (spec/satellite/parent/replay-buffer.mu:130)
+ * locally. (spec/satellite/parent/replay-buffer.mu)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
@@ -1068,7 +1063,7 @@ function onTurn(x: ParentWork, { service }: Turn): void {
 
 /**
  * At the end of that synchronisation, the members' lists replace their entries in the directory.
- * (spec/satellite/parent/replay-buffer.mu:138)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
@@ -1079,18 +1074,18 @@ function onActivate(x: ParentWork, { service }: Activate): void {
   }
 }
 
-/** spec/satellite/parent/commands.mu:10 */
+/** spec/satellite/parent/commands.mu */
 function onSatellitesReloadedInActing(x: ParentWork, { satellites }: SatellitesReloaded): void {
   updateConfigured(x, satellites)
   announceConfiguration(x)
 }
 
-/** spec/satellite/parent/commands.mu:15 */
+/** spec/satellite/parent/commands.mu */
 function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: SatellitesReloaded): void {
   updateConfigured(x, satellites)
 }
 
-/** spec/satellite/parent/commands.mu:17 */
+/** spec/satellite/parent/commands.mu */
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   updateConfigured(x, satellites)
@@ -1099,14 +1094,14 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
   }
 }
 
-/** spec/satellite/parent/commands.mu:64 */
+/** spec/satellite/parent/commands.mu */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering: command }: SteerSatellites): void {
   const { state } = x
   state.requests = x.wrote(236, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering: command }) }))
 }
 
-/** spec/satellite/parent/commands.mu:69 */
+/** spec/satellite/parent/commands.mu */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1116,7 +1111,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent/commands.mu:73 */
+/** spec/satellite/parent/commands.mu */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1126,7 +1121,7 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** spec/satellite/parent/sessions.mu:10 */
+/** spec/satellite/parent/sessions.mu */
 function onOwes(x: ParentWork, { debt: outbox }: Owes, peer: NodeId): void {
   const { state } = x
   // no handshake with the satellite is in progress
@@ -1144,7 +1139,7 @@ function onOwes(x: ParentWork, { debt: outbox }: Owes, peer: NodeId): void {
 
 /**
  * The satellite has accepted the claim. The session opens when the `Bind` is delivered.
- * (spec/satellite/parent/sessions.mu:17)
+ * (spec/satellite/parent/sessions.mu)
  */
 function onWelcome(
   x: ParentWork,
@@ -1166,7 +1161,7 @@ function onWelcome(
   } else {}
 }
 
-/** spec/satellite/parent/sessions.mu:30 */
+/** spec/satellite/parent/sessions.mu */
 function onUp(x: ParentWork, { saying: numbered }: Up, peer: NodeId): void {
   const { state } = x
   if (!x.asked(243, isRelayed(numbered.payload))) return x.refuse(243) // satellites may not send this payload
@@ -1183,7 +1178,7 @@ function onUp(x: ParentWork, { saying: numbered }: Up, peer: NodeId): void {
   } else {}
 }
 
-/** spec/satellite/parent/sessions.mu:37 */
+/** spec/satellite/parent/sessions.mu */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1194,7 +1189,7 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent/sessions.mu:44 */
+/** spec/satellite/parent/sessions.mu */
 function onTaken(x: ParentWork, { bond: epoch }: Taken, peer: NodeId): void {
   const { state } = x
   // the message belongs to an earlier session
@@ -1207,12 +1202,12 @@ function onTaken(x: ParentWork, { bond: epoch }: Taken, peer: NodeId): void {
   reportSessionLost(x, peer)
 }
 
-/** spec/satellite/parent/sessions.mu:50 */
+/** spec/satellite/parent/sessions.mu */
 function onLost(x: ParentWork, { peer }: Lost): void {
   reportSessionLost(x, peer)
 }
 
-/** spec/satellite/parent/sessions.mu:52 */
+/** spec/satellite/parent/sessions.mu */
 function onAhead(x: ParentWork, { bond: epoch, reached }: Ahead, peer: NodeId): void {
   const { state } = x
   // the message belongs to an earlier session
@@ -1224,7 +1219,7 @@ function onAhead(x: ParentWork, { bond: epoch, reached }: Ahead, peer: NodeId): 
   x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond: epoch, reached }) }))
 }
 
-/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent/ownership.mu:35) */
+/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent/ownership.mu) */
 function setOwner(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
   const previous = parentOf(valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:36:17').whose)
@@ -1270,14 +1265,14 @@ function setOwner(x: ParentWork, satellite: NodeId, now: Whose): void {
 
 /**
  * Assigns a satellite to a parent that has not tried to reach it yet. If there is none, the satellite is lost.
- * (spec/satellite/parent/ownership.mu:43)
+ * (spec/satellite/parent/ownership.mu)
  */
 function assign(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   assignPreferring(x, satellite, valueAt(state.prefers, satellite, 'spec/satellite/parent/ownership.mu:43:65'))
 }
 
-/** spec/satellite/parent/ownership.mu:45 */
+/** spec/satellite/parent/ownership.mu */
 function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): void {
   const { state } = x
   setOwner(x, satellite, Nobodys$({ kind: 'Nobodys' }))
@@ -1311,7 +1306,7 @@ function assignPreferring(x: ParentWork, satellite: NodeId, preferred: List<Node
 
 /**
  * Claims the next batch from the queue, once at most half of `window`, the limit on claims in progress, is in use.
- * (spec/satellite/parent/ownership.mu:63)
+ * (spec/satellite/parent/ownership.mu)
  */
 function claimBatch(x: ParentWork): void {
   const { config, self, state } = x
@@ -1333,7 +1328,7 @@ function claimBatch(x: ParentWork): void {
 
 /**
  * Applies a delivered claim, whose sequence number becomes the epoch. The claimant then connects, unless its own configuration lacks
- * the satellite. (spec/satellite/parent/ownership.mu:86)
+ * the satellite. (spec/satellite/parent/ownership.mu)
  */
 function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
@@ -1366,7 +1361,7 @@ function applyClaim(x: ParentWork, satellite: NodeId, from2: NodeId): void {
 /**
  * Handles a satellite that refused an epoch because it has `reached` a later sequence number. This ring is quorate and has delivered
  * no later claim, so that number is from a ring that no longer exists. The parents raise `ringOffset` beyond it, and claim again.
- * (spec/satellite/parent/ownership.mu:102)
+ * (spec/satellite/parent/ownership.mu)
  */
 function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: Place): void {
   const { state } = x
@@ -1389,7 +1384,7 @@ function raiseRingOffset(x: ParentWork, satellite: NodeId, reached: Place): void
 
 /**
  * Cleans up after a claim has succeeded or failed: frees its slot in the window, and releases a satellite that was moving away.
- * (spec/satellite/parent/ownership.mu:111)
+ * (spec/satellite/parent/ownership.mu)
  */
 function finishClaim(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -1404,7 +1399,7 @@ function finishClaim(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Applies a delivered `Bind`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has restarted,
- * was regarded as gone, or is ahead of the table. (spec/satellite/parent/ownership.mu:119)
+ * was regarded as gone, or is ahead of the table. (spec/satellite/parent/ownership.mu)
  */
 function applyBind(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Place, handshake: Arrival): void {
   const { self, state } = x
@@ -1466,7 +1461,7 @@ function applyBind(x: ParentWork, satellite: NodeId, parent: NodeId, epoch: Plac
   }
 }
 
-/** Makes all processes of a satellite leave their groups. (spec/satellite/parent/ownership.mu:166) */
+/** Makes all processes of a satellite leave their groups. (spec/satellite/parent/ownership.mu) */
 function leaveAllGroups(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   for (const p of valueAt(state.known, satellite, 'spec/satellite/parent/ownership.mu:167:14').own.items) {
@@ -1479,7 +1474,7 @@ function leaveAllGroups(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** Leaves a satellite without a parent and without processes. (spec/satellite/parent/ownership.mu:173) */
+/** Leaves a satellite without a parent and without processes. (spec/satellite/parent/ownership.mu) */
 function unassign(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(34, get(state.sessions, satellite) !== null)) {
@@ -1492,7 +1487,7 @@ function unassign(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Schedules a retry of the absent satellites, if this parent has the lowest id.
- * (spec/satellite/parent/ownership.mu:181)
+ * (spec/satellite/parent/ownership.mu)
  */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
@@ -1506,7 +1501,7 @@ function retryLater(x: ParentWork): void {
 
 /**
  * Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
- * (spec/satellite/parent/ownership.mu:204)
+ * (spec/satellite/parent/ownership.mu)
  */
 function retrySatellite(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
@@ -1533,7 +1528,7 @@ function retrySatellite(x: ParentWork, satellite: NodeId, thorough: boolean): vo
   assign(x, satellite)
 }
 
-/** Begins a new round of the state exchange. (spec/satellite/parent/sync.mu:35) */
+/** Begins a new round of the state exchange. (spec/satellite/parent/sync.mu) */
 function beginSync(x: ParentWork): void {
   const { state } = x
   x.become(38, 'Waiting')
@@ -1552,7 +1547,7 @@ function beginSync(x: ParentWork): void {
 
 /**
  * Multicasts the summary of this parent's state. For its own id in `openSessions`, see `supportsLastResort`.
- * (spec/satellite/parent/sync.mu:58)
+ * (spec/satellite/parent/sync.mu)
  */
 function sendReport(x: ParentWork): void {
   const { config, self, state } = x
@@ -1576,7 +1571,7 @@ function sendReport(x: ParentWork): void {
 
 /**
  * Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
- * table. (spec/satellite/parent/sync.mu:82)
+ * table. (spec/satellite/parent/sync.mu)
  */
 function compareReports(x: ParentWork): void {
   const { self, state } = x
@@ -1624,7 +1619,7 @@ function compareReports(x: ParentWork): void {
 
 /**
  * Ends the state exchange: adopts the table `all` of the parent that reported `best`, and enters `Acting` or `Idle`.
- * (spec/satellite/parent/sync.mu:100)
+ * (spec/satellite/parent/sync.mu)
  */
 function finishSync(x: ParentWork, best: Stance, all: Knowledge): void {
   const { state } = x
@@ -1677,7 +1672,7 @@ function finishSync(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** Records a change of quorum in the sender's report. (spec/satellite/parent/sync.mu:149) */
+/** Records a change of quorum in the sender's report. (spec/satellite/parent/sync.mu) */
 function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(65, has(keysOf(state.reports), from2))) return // the message belongs to an earlier round
@@ -1693,7 +1688,7 @@ function updateQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
 
 /**
  * Enters `Acting`: brings the remaining sessions up to date, and assigns the satellites that have no parent. `before` is the table
- * with the claims that the state exchange interrupted. (spec/satellite/parent/sync.mu:156)
+ * with the claims that the state exchange interrupted. (spec/satellite/parent/sync.mu)
  */
 function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   const { self, state } = x
@@ -1798,7 +1793,7 @@ function enterActing(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
 
 /**
  * Enters `Idle`, and releases all satellites so that a quorate partition can claim them. Quorum may return soon, so their processes
- * leave the local groups only when `grace` expires. (spec/satellite/parent/sync.mu:207)
+ * leave the local groups only when `grace` expires. (spec/satellite/parent/sync.mu)
  */
 function enterIdle(x: ParentWork): void {
   const { state } = x
@@ -1812,7 +1807,7 @@ function enterIdle(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** Repeats the state exchange on the same ring. (spec/satellite/parent/sync.mu:226) */
+/** Repeats the state exchange on the same ring. (spec/satellite/parent/sync.mu) */
 function restartSync(x: ParentWork): void {
   beginSync(x)
   sendReport(x)
@@ -1820,7 +1815,7 @@ function restartSync(x: ParentWork): void {
 
 /**
  * Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
- * (spec/satellite/parent/sync.mu:232)
+ * (spec/satellite/parent/sync.mu)
  */
 function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
@@ -1845,7 +1840,7 @@ function reconcileProcesses(x: ParentWork, satellite: NodeId, now: SortedSet<Gro
 
 /**
  * Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
- * that the old parent releases its satellites and claims none. (spec/satellite/parent/legacy.mu:11)
+ * that the old parent releases its satellites and claims none. (spec/satellite/parent/legacy.mu)
  */
 function answerLegacyReport(x: ParentWork, theirs: Ring, report: Report, from2: NodeId): void {
   const { state } = x
@@ -1874,7 +1869,7 @@ function answerLegacyReport(x: ParentWork, theirs: Ring, report: Report, from2: 
 
 /**
  * Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
- * (spec/satellite/parent/replay-buffer.mu:15)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function applySatelliteMessage(x: ParentWork, satellite: NodeId, incarnation: number, numbered: Saying): void {
   const { state } = x
@@ -1899,7 +1894,7 @@ function applySatelliteMessage(x: ParentWork, satellite: NodeId, incarnation: nu
 /**
  * Delivers a message with the satellite as its sender, locally and to other satellites. `number` is 0 for a join or leave that the
  * parents generate. A satellite that joins a new group first receives that group's membership.
- * (spec/satellite/parent/replay-buffer.mu:26)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
@@ -1954,7 +1949,7 @@ function deliverFromSatellite(x: ParentWork, satellite: NodeId, payload: Payload
 /**
  * Handles a fragmented message that was begun on an earlier ring and ends after the state exchange (`uneven`). Only the members from
  * that ring deliver it, so it cannot have a sequence number, and its audience is notified of a gap.
- * (spec/satellite/parent/replay-buffer.mu:103)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
@@ -1973,7 +1968,7 @@ function skipPartialDelivery(x: ParentWork, payload: Payload, from2: NodeId): vo
 
 /**
  * Discards the log, and records that satellites have missed an event here.
- * (spec/satellite/parent/replay-buffer.mu:113)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function recordGap(x: ParentWork): void {
   const { state } = x
@@ -1981,7 +1976,7 @@ function recordGap(x: ParentWork): void {
   state.lapsed = x.wrote(101, here(x))
 }
 
-/** Tracks the group membership of a ring member's processes. (spec/satellite/parent/replay-buffer.mu:119) */
+/** Tracks the group membership of a ring member's processes. (spec/satellite/parent/replay-buffer.mu) */
 function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1999,7 +1994,7 @@ function trackProcesses(x: ParentWork, payload: Payload, from2: NodeId): void {
 
 /**
  * Logs an event under a new sequence number, and forwards it to those of the `satellites` that it concerns.
- * (spec/satellite/parent/replay-buffer.mu:155)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function logAndForward(x: ParentWork, event: News, satellites: SortedSet<NodeId>): void {
   const { config, state } = x
@@ -2019,7 +2014,7 @@ function logAndForward(x: ParentWork, event: News, satellites: SortedSet<NodeId>
   state.unmarkedWeight = x.wrote(109, 0)
 }
 
-/** Appends an entry to the log. (spec/satellite/parent/replay-buffer.mu:168) */
+/** Appends an entry to the log. (spec/satellite/parent/replay-buffer.mu) */
 function appendEntry(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
@@ -2037,7 +2032,7 @@ function appendEntry(x: ParentWork, entry: Entry): void {
 
 /**
  * Drops the oldest entries until the log is a sixteenth below its limits, so that most messages need no trimming.
- * (spec/satellite/parent/replay-buffer.mu:178)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function trim(x: ParentWork): void {
   const { config, state } = x
@@ -2076,7 +2071,7 @@ function trim(x: ParentWork): void {
   state.news = x.wrote(119, drop(state.news, old))
 }
 
-/** Discards the log. (spec/satellite/parent/replay-buffer.mu:194) */
+/** Discards the log. (spec/satellite/parent/replay-buffer.mu) */
 function clearLog(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(120, List.of<Entry>())
@@ -2085,10 +2080,7 @@ function clearLog(x: ParentWork): void {
   state.unmarkedWeight = x.wrote(123, 0)
 }
 
-/**
- * Sends a log entry to those of the `satellites` that it concerns.
- * (spec/satellite/parent/replay-buffer.mu:202)
- */
+/** Sends a log entry to those of the `satellites` that it concerns. (spec/satellite/parent/replay-buffer.mu) */
 function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -2150,7 +2142,7 @@ function forwardEntry(x: ParentWork, entry: Entry, satellites: SortedSet<NodeId>
 
 /**
  * Stores the reloaded list of satellites, and notes those that the reload removed.
- * (spec/satellite/parent/commands.mu:23)
+ * (spec/satellite/parent/commands.mu)
  */
 function updateConfigured(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
@@ -2160,7 +2152,7 @@ function updateConfigured(x: ParentWork, satellites: SortedMap<NodeId, List<Node
 
 /**
  * Multicasts the differences between the local configuration and the replicated table. Only a reload removes a satellite, so a
- * parent that starts with an old file removes none. (spec/satellite/parent/commands.mu:30)
+ * parent that starts with an old file removes none. (spec/satellite/parent/commands.mu)
  */
 function announceConfiguration(x: ParentWork): void {
   const { config, state } = x
@@ -2183,7 +2175,7 @@ function announceConfiguration(x: ParentWork): void {
 
 /**
  * Corrects an `AddSatellites` or `RemoveSatellites` of this parent that another reload made obsolete before it was delivered.
- * (spec/satellite/parent/commands.mu:41)
+ * (spec/satellite/parent/commands.mu)
  */
 function correctAnnouncement(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
@@ -2194,7 +2186,7 @@ function correctAnnouncement(x: ParentWork, satellites: SortedSet<NodeId>): void
 
 /**
  * Sets a satellite's preferred parents. A new satellite is added to the table and assigned.
- * (spec/satellite/parent/commands.mu:48)
+ * (spec/satellite/parent/commands.mu)
  */
 function addSatellite(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
@@ -2204,7 +2196,7 @@ function addSatellite(x: ParentWork, satellite: NodeId, parents: List<NodeId>): 
   assign(x, satellite)
 }
 
-/** Releases a satellite, and removes it from the table. (spec/satellite/parent/commands.mu:56) */
+/** Releases a satellite, and removes it from the table. (spec/satellite/parent/commands.mu) */
 function removeSatellite(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(138, get(state.known, satellite) !== null)) return // the satellite was already removed
@@ -2214,7 +2206,7 @@ function removeSatellite(x: ParentWork, satellite: NodeId): void {
   state.unlisted = x.wrote(141, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** Refuses all local commands that still await their delivery. (spec/satellite/parent/commands.mu:78) */
+/** Refuses all local commands that still await their delivery. (spec/satellite/parent/commands.mu) */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -2230,7 +2222,7 @@ function abandonRequests(x: ParentWork): void {
 
 /**
  * Applies an operator's command on every parent. The parent that received the command answers it.
- * (spec/satellite/parent/commands.mu:86)
+ * (spec/satellite/parent/commands.mu)
  */
 function applyCommand(x: ParentWork, request: number, command: Steering, from2: NodeId): void {
   const { self, state } = x
@@ -2279,13 +2271,13 @@ function applyCommand(x: ParentWork, request: number, command: Steering, from2: 
 
 /**
  * Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `applyBind` moves it later if
- * its parent is drained. (spec/satellite/parent/commands.mu:112)
+ * its parent is drained. (spec/satellite/parent/commands.mu)
  */
 function rebalance(x: ParentWork, satellite: NodeId): void {
   rebalanceAmong(x, satellite, takers(x))
 }
 
-/** spec/satellite/parent/commands.mu:114 */
+/** spec/satellite/parent/commands.mu */
 function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
   if (!x.asked(151, ownerOf(x, satellite).kind !== 'Claimed')) return // the satellite is being claimed
@@ -2316,7 +2308,7 @@ function rebalanceAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<Nod
 
 /**
  * Reassigns a satellite. The old parent stops serving it, but keeps the connection until the new parent's claim succeeds or fails.
- * (spec/satellite/parent/commands.mu:122)
+ * (spec/satellite/parent/commands.mu)
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
@@ -2329,7 +2321,7 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
 
 /**
  * Ends a session that broke or was refused, and reports that to all parents.
- * (spec/satellite/parent/sessions.mu:59)
+ * (spec/satellite/parent/sessions.mu)
  */
 function reportSessionLost(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -2342,7 +2334,7 @@ function reportSessionLost(x: ParentWork, satellite: NodeId): void {
   } else {}
 }
 
-/** Ends a session, and notifies the satellite. (spec/satellite/parent/sessions.mu:67) */
+/** Ends a session, and notifies the satellite. (spec/satellite/parent/sessions.mu) */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
@@ -2350,7 +2342,7 @@ function release(x: ParentWork, satellite: NodeId): void {
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** Removes a session from the local state. (spec/satellite/parent/sessions.mu:74) */
+/** Removes a session from the local state. (spec/satellite/parent/sessions.mu) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(159, has(state.open, satellite))) {
@@ -2364,7 +2356,7 @@ function close(x: ParentWork, satellite: NodeId): void {
 /**
  * Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
  * gets a snapshot, which reports a gap unless it is the satellite's first. `missed` rules out a replay: the log lacks events for it.
- * (spec/satellite/parent/sessions.mu:83)
+ * (spec/satellite/parent/sessions.mu)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
@@ -2398,10 +2390,7 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/**
- * Sends a satellite the ring and the current membership of its groups.
- * (spec/satellite/parent/sessions.mu:101)
- */
+/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent/sessions.mu) */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
   const processes = processesIn(
@@ -2422,7 +2411,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   )
 }
 
-/** The current sequence number. (spec/satellite/parent.mu:199) */
+/** The current sequence number. */
 function here(x: ParentReading): Place {
   const { state } = x
   return Place$({ ring: leading(x), index: state.index, part: state.part })
@@ -2430,7 +2419,6 @@ function here(x: ParentReading): Place {
 
 /**
  * The ring id with `ringOffset` added. Without an offset it returns `ring` itself, so that stored `SequenceNumber`s share one value.
- * (spec/satellite/parent.mu:201)
  */
 function leading({ state }: ParentReading): Ring {
   return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '201:75') })
@@ -2438,28 +2426,28 @@ function leading({ state }: ParentReading): Ring {
 
 /**
  * Whether counting the current delivery would make this parent's index differ from those of other members. A negative index may
- * differ, because the state exchange resets it. (spec/satellite/parent.mu:204)
+ * differ, because the state exchange resets it.
  */
 function uneven({ state }: ParentReading): boolean {
   return state.straggling && state.index >= 0
 }
 
-/** The sequence number of the newest log entry. (spec/satellite/parent.mu:206) */
+/** The sequence number of the newest log entry. */
 function latest({ state }: ParentReading): Place {
   return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '206:73').place
 }
 
-/** The owner of a satellite. A satellite that is not in the table has none. (spec/satellite/parent.mu:208) */
+/** The owner of a satellite. A satellite that is not in the table has none. */
 function ownerOf({ state }: ParentReading, satellite: NodeId): Whose {
   return (get(state.known, satellite) ?? newEntry()).whose
 }
 
-/** The load and capacity of each parent. (spec/satellite/parent.mu:210) */
+/** The load and capacity of each parent. */
 function room({ state }: ParentReading): Room {
   return Room$({ load: state.load, capacity: state.capacity })
 }
 
-/** The parents that accept satellites. (spec/satellite/parent/ownership.mu:13) */
+/** The parents that accept satellites. (spec/satellite/parent/ownership.mu) */
 function takers({ state }: ParentReading): SortedSet<NodeId> {
   return without(keysOf(state.capacity), state.drained)
 }
@@ -2467,7 +2455,7 @@ function takers({ state }: ParentReading): SortedSet<NodeId> {
 /**
  * The drained parents, which as a last resort adopt a satellite that no other parent can reach or has capacity for. It would
  * otherwise be lost, and perhaps fenced. All parents must decide alike, so the set is empty unless all of them support this rule.
- * (spec/satellite/parent/ownership.mu:17)
+ * (spec/satellite/parent/ownership.mu)
  */
 function reserves({ state }: ParentReading): SortedSet<NodeId> {
   return size(state.drained) !== 0 && pairs(state.reports).every(([p, summary]) => supportsLastResort(p, summary))
@@ -2475,7 +2463,7 @@ function reserves({ state }: ParentReading): SortedSet<NodeId> {
     : emptySet<NodeId>()
 }
 
-/** The best parent that has free capacity and has not `tried` yet. (spec/satellite/parent/ownership.mu:22) */
+/** The best parent that has free capacity and has not `tried` yet. (spec/satellite/parent/ownership.mu) */
 function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<NodeId>): NodeId | null {
   const parent = chooseParent(room(x), without(takers(x), tried), preferred)
   if (parent === null) return chooseParent(room(x), without(reserves(x), tried), preferred)
@@ -2484,7 +2472,7 @@ function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<
 
 /**
  * Whether the parent has claimed or holds the satellite under this epoch.
- * (spec/satellite/parent/ownership.mu:31)
+ * (spec/satellite/parent/ownership.mu)
  */
 function isOwner(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Place): boolean {
   return has(
@@ -2496,7 +2484,7 @@ function isOwner(x: ParentReading, parent: NodeId, satellite: NodeId, epoch: Pla
 /**
  * Whether a parent has had events without quorum that the source lacks, although both come from the same quorate ring. No satellite
  * has then seen that parent leave, so only a gap tells them that its messages are missing.
- * (spec/satellite/parent/sync.mu:134)
+ * (spec/satellite/parent/sync.mu)
  */
 function hasUnseenEvents(other: Stance, best: Stance): boolean {
   return same(other.at.ring, best.at.ring) && other.heard.ring.seq > other.at.ring.seq && !same(other.heard, best.heard)
@@ -2504,7 +2492,7 @@ function hasUnseenEvents(other: Stance, best: Stance): boolean {
 
 /**
  * A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
- * (spec/satellite/parent/sync.mu:140)
+ * (spec/satellite/parent/sync.mu)
  */
 function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
@@ -2521,7 +2509,7 @@ function ownerAfterSync({ state }: ParentReading, satellite: NodeId, was: Whose)
 
 /**
  * The ring is quorate if every report says so. All parents therefore see a change at the same sequence number.
- * (spec/satellite/parent/sync.mu:146)
+ * (spec/satellite/parent/sync.mu)
  */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(summary => summary.quorate)
@@ -2529,7 +2517,7 @@ function quorum({ state }: ParentReading): boolean {
 
 /**
  * The recipients of a message: its sender, and the nodes that have a process in its group.
- * (spec/satellite/parent/replay-buffer.mu:145)
+ * (spec/satellite/parent/replay-buffer.mu)
  */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
@@ -2537,7 +2525,7 @@ function audience({ state }: ParentReading, payload: Payload, from2: NodeId): So
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** Whether a satellite is among the recipients. (spec/satellite/parent/replay-buffer.mu:151) */
+/** Whether a satellite is among the recipients. (spec/satellite/parent/replay-buffer.mu) */
 function reachesSatellite(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return isRelayed(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2898,7 +2886,6 @@ const rules: Rules<ParentConfig, ParentState> = {
   draft: (before, write) => produce<ParentState, Open<ParentState>>(before, write),
 }
 
-/** spec/satellite/parent.mu:61 */
 export const Parent: Machine<ParentConfig, ParentState, {
   hears: Transitional
     | Straggling
@@ -2928,7 +2915,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: 'de2ebe15a19b90f259c9b2592deb1f8023d9c5c6f5e60e934cc90815808897c3',
+  hash: $hashes['satellite/parent.Parent'],
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

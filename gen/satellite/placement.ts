@@ -11,7 +11,7 @@ import { List, type Rec, type SortedMap, type SortedSet, setOf } from '../../src
 const file = 'spec/satellite/placement.mu'
 const { div, int, valueAt } = partialOps(file)
 
-/** For each parent, the number of satellites assigned to it, and its limit. (spec/satellite/placement.mu:7) */
+/** For each parent, the number of satellites assigned to it, and its limit. */
 export type Room = Rec & { readonly load: SortedMap<NodeId, number>; readonly capacity: SortedMap<NodeId, number> }
 
 export const RoomShape: RecordShape = {
@@ -27,10 +27,7 @@ export const RoomShape: RecordShape = {
 /** The capacity of a parent that has no limit. */
 export const unlimited: number = 1000000
 
-/**
- * A parent's utilisation with `more` further satellites, in millionths of its capacity.
- * (spec/satellite/placement.mu:10)
- */
+/** A parent's utilisation with `more` further satellites, in millionths of its capacity. */
 export function utilisation(loads: Room, parent: NodeId, more: number): number {
   return div(
     int(int(valueAt(loads.load, parent, '11:4') + more, '11:4') * unlimited, '11:3'),
@@ -39,14 +36,13 @@ export function utilisation(loads: Room, parent: NodeId, more: number): number {
   )
 }
 
-/** The parents that have free capacity. (spec/satellite/placement.mu:14) */
+/** The parents that have free capacity. */
 export function withFreeCapacity(loads: Room, among2: SortedSet<NodeId>): SortedSet<NodeId> {
   return only(among2, p => valueAt(loads.load, p, '15:28') < valueAt(loads.capacity, p, '15:44'))
 }
 
 /**
  * Among the parents with free capacity: the most preferred, or else the least utilised, with ties going to the lowest id.
- * (spec/satellite/placement.mu:18)
  */
 export function chooseParent(loads: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
   const free = withFreeCapacity(loads, among2)
@@ -61,7 +57,6 @@ export function chooseParent(loads: Room, among2: SortedSet<NodeId>, prefers: Li
 /**
  * The parent to which a satellite should move from `holder`, if any. It moves if `holder` is not eligible or is over capacity, or if a
  * more preferred parent is available. If `holder` is not a preferred parent, it also moves to one that would still be less utilised.
- * (spec/satellite/placement.mu:25)
  */
 export function betterParent(
   loads: Room,

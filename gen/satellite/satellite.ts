@@ -30,6 +30,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type Activate, ActivateShape } from '../totem/sync.ts'
 import {
   type Deliver,
@@ -81,38 +82,34 @@ const { int, itemAt } = partialOps(file)
 /**
  * A sequence number in the ring's total order: a ring id, and an index counted from the parents' state exchange on that ring. During a
  * membership change, different partitions may deliver different messages under the same index. `part` then tells them apart: it is the
- * lowest id among the nodes that delivered the same messages. (spec/satellite/satellite.mu:30)
+ * lowest id among the nodes that delivered the same messages.
  */
 export type Place = Rec & { readonly ring: Ring; readonly index: number; readonly part: NodeId | null }
 
-/**
- * A message from a satellite's processes. `number` counts from 1 in each incarnation of the satellite.
- * (spec/satellite/satellite.mu:33)
- */
+/** A message from a satellite's processes. `number` counts from 1 in each incarnation of the satellite. */
 export type Saying = Rec & { readonly number: number; readonly payload: Payload }
 
 /**
  * The state of a satellite's outgoing messages. `firstEpoch` is the first epoch of this incarnation, which identifies it even if the
  * stored counter `incarnation` was lost. All messages up to number `acknowledged` have been delivered back. `changes` lists the joins
- * and leaves among the rest. (spec/satellite/satellite.mu:41)
+ * and leaves among the rest.
  */
 export type Debt = Rec & { readonly born: Place; readonly settled: number; readonly changes: List<Saying> }
 
 /**
  * The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
- * restarted since. Receivers recognise the duplicate by this id. (spec/satellite/satellite.mu:49)
+ * restarted since. Receivers recognise the duplicate by this id.
  */
 export type Stamp = Rec & { readonly born: Place; readonly number: number }
 
 /**
  * From a parent: it has claimed the satellite. `epoch` is the sequence number of the claim, and identifies the session.
- * (spec/satellite/satellite.mu:54)
  */
 export type Hello = Rec & { readonly kind: 'Hello'; readonly bond: Place }
 
 /**
  * To the parent: the satellite accepts the epoch. `incarnation` is its incarnation number, `last` is the sequence number up to which it
- * has received everything, and `processes` lists its processes. (spec/satellite/satellite.mu:57)
+ * has received everything, and `processes` lists its processes.
  */
 export type Welcome = Rec & {
   readonly kind: 'Welcome'
@@ -122,12 +119,11 @@ export type Welcome = Rec & {
   readonly own: SortedSet<GroupPid>
 }
 
-/** To a parent: its epoch is refused or superseded. (spec/satellite/satellite.mu:64) */
+/** To a parent: its epoch is refused or superseded. */
 export type Taken = Rec & { readonly kind: 'Taken'; readonly bond: Place }
 
 /**
  * From the parent: a delivered message. `number` is the `NumberedMessage`'s number if a satellite sent it, and otherwise 0.
- * (spec/satellite/satellite.mu:66)
  */
 export type Down = Rec & {
   readonly kind: 'Down'
@@ -140,7 +136,6 @@ export type Down = Rec & {
 /**
  * From the parent: a snapshot of the ring and of the satellite's groups at `sequence`. The satellite's own messages up to number
  * `deliveredUpTo` have been delivered. `gap`: the satellite has missed events before `sequence`.
- * (spec/satellite/satellite.mu:69)
  */
 export type Roster = Rec & {
   readonly kind: 'Roster'
@@ -152,33 +147,25 @@ export type Roster = Rec & {
   readonly gap: boolean
 }
 
-/**
- * From the parent: there are no further events for the satellite up to `sequence`.
- * (spec/satellite/satellite.mu:78)
- */
+/** From the parent: there are no further events for the satellite up to `sequence`. */
 export type Mark = Rec & { readonly kind: 'Mark'; readonly place: Place }
 
-/**
- * From the parent: the session is over, for example because quorum is lost or another parent has the satellite.
- * (spec/satellite/satellite.mu:80)
- */
+/** From the parent: the session is over, for example because quorum is lost or another parent has the satellite. */
 export type Release = Rec & { readonly kind: 'Release' }
 
-/** To the parent: a message to multicast. (spec/satellite/satellite.mu:82) */
+/** To the parent: a message to multicast. */
 export type Up = Rec & { readonly kind: 'Up'; readonly saying: Saying }
 
 /**
  * To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier versions do not send it.
- * (spec/satellite/satellite.mu:84)
  */
 export type Owes = Rec & { readonly kind: 'Owes'; readonly debt: Debt }
 
-/** To the parent: the satellite is shutting down. (spec/satellite/satellite.mu:86) */
+/** To the parent: the satellite is shutting down. */
 export type Leaving = Rec & { readonly kind: 'Leaving' }
 
 /**
  * From the parent: `Downstream` with a `MessageId`, used if both the sending and the receiving satellite have sent `OutboxReport`.
- * (spec/satellite/satellite.mu:88)
  */
 export type Relayed = Rec & {
   readonly kind: 'Relayed'
@@ -190,88 +177,64 @@ export type Relayed = Rec & {
 
 /**
  * To a parent, before `SessionRefused`, if the satellite has no other parent: it would accept an epoch later than `reached`.
- * (spec/satellite/satellite.mu:90)
  */
 export type Ahead = Rec & { readonly kind: 'Ahead'; readonly bond: Place; readonly reached: Place }
 
-/**
- * At either end: the connection to `peer` broke, or could not be established.
- * (spec/satellite/satellite.mu:93)
- */
+/** At either end: the connection to `peer` broke, or could not be established. */
 export type Lost = Rec & { readonly kind: 'Lost'; readonly peer: NodeId }
 
-/** The satellite has accepted a parent. (spec/satellite/satellite.mu:98) */
+/** The satellite has accepted a parent. */
 export type Attached = Rec & { readonly kind: 'Attached'; readonly parent: NodeId; readonly bond: Place }
 
-/**
- * The satellite has no parent. Its view may be outdated, and it belongs to no quorate partition.
- * (spec/satellite/satellite.mu:100)
- */
+/** The satellite has no parent. Its view may be outdated, and it belongs to no quorate partition. */
 export type Detached = Rec & { readonly kind: 'Detached' }
 
 /**
  * The quorum state for local clients. It needs no message of its own, since only a quorate parent claims a satellite or sends it a
- * ring. (spec/satellite/satellite.mu:103)
+ * ring.
  */
 export type QuorumForwarded = Rec & { readonly kind: 'QuorumForwarded'; readonly verdict: RingQuorum }
 
-/** The satellite has received all its events up to this sequence number. (spec/satellite/satellite.mu:105) */
+/** The satellite has received all its events up to this sequence number. */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly place: Place }
 
-/**
- * The events between the last delivery and this sequence number are permanently lost to this satellite.
- * (spec/satellite/satellite.mu:107)
- */
+/** The events between the last delivery and this sequence number are permanently lost to this satellite. */
 export type Missed = Rec & { readonly kind: 'Missed'; readonly place: Place }
 
-/** From the runtime: the daemon is about to stop. (spec/satellite/satellite.mu:109) */
+/** From the runtime: the daemon is about to stop. */
 export type LeaveParent = Rec & { readonly kind: 'LeaveParent' }
 
-/** The answer to `LeaveParent`: the ring has been informed, or cannot be. (spec/satellite/satellite.mu:111) */
+/** The answer to `LeaveParent`: the ring has been informed, or cannot be. */
 export type ParentLeft = Rec & { readonly kind: 'ParentLeft' }
 
-/** On all parents: the satellite is now held by `parent`. (spec/satellite/satellite.mu:116) */
+/** On all parents: the satellite is now held by `parent`. */
 export type Adopted = Rec & { readonly kind: 'Adopted'; readonly satellite: NodeId; readonly parent: NodeId }
 
-/** On all parents: the satellite's connection to its parent has broken. (spec/satellite/satellite.mu:118) */
+/** On all parents: the satellite's connection to its parent has broken. */
 export type Orphaned = Rec & { readonly kind: 'Orphaned'; readonly satellite: NodeId }
 
-/**
- * On all parents: no parent can reach the satellite or has capacity for it. Its processes leave their groups.
- * (spec/satellite/satellite.mu:120)
- */
+/** On all parents: no parent can reach the satellite or has capacity for it. Its processes leave their groups. */
 export type SatelliteLost = Rec & { readonly kind: 'SatelliteLost'; readonly satellite: NodeId }
 
-/**
- * On all parents: the satellite has shut down. Its processes have left their groups.
- * (spec/satellite/satellite.mu:122)
- */
+/** On all parents: the satellite has shut down. Its processes have left their groups. */
 export type SatelliteLeft = Rec & { readonly kind: 'SatelliteLeft'; readonly satellite: NodeId }
 
-/**
- * On the satellite's own parent: their session has opened. `Unlinked` reports its end.
- * (spec/satellite/satellite.mu:124)
- */
+/** On the satellite's own parent: their session has opened. `Unlinked` reports its end. */
 export type Linked = Rec & { readonly kind: 'Linked'; readonly satellite: NodeId }
 
-/** spec/satellite/satellite.mu:125 */
 export type Unlinked = Rec & { readonly kind: 'Unlinked'; readonly satellite: NodeId }
 
-/**
- * A ring member has this satellite's node id, so the satellite is not adopted.
- * (spec/satellite/satellite.mu:127)
- */
+/** A ring member has this satellite's node id, so the satellite is not adopted. */
 export type SatelliteIdTaken = Rec & { readonly kind: 'SatelliteIdTaken'; readonly satellite: NodeId }
 
 /**
  * The ring member `node` uses an earlier protocol between parents. It is told that there is no quorum, so that it releases its
- * satellites. (spec/satellite/satellite.mu:130)
+ * satellites.
  */
 export type OlderParent = Rec & { readonly kind: 'OlderParent'; readonly node: NodeId }
 
 /**
  * From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
- * (spec/satellite/satellite.mu:133)
  */
 export type SatellitesReloaded = Rec & {
   readonly kind: 'SatellitesReloaded'
@@ -280,7 +243,6 @@ export type SatellitesReloaded = Rec & {
 
 /**
  * An operator's command: move one satellite, move all satellites off a parent and assign it no more, undo that, or even out the load.
- * (spec/satellite/satellite.mu:135)
  */
 export type Steering =
   | Rec & { readonly kind: 'MoveSatellite'; readonly satellite: NodeId; readonly parent: NodeId }
@@ -288,7 +250,7 @@ export type Steering =
   | Rec & { readonly kind: 'UndrainParent'; readonly parent: NodeId }
   | Rec & { readonly kind: 'Rebalance' }
 
-/** Submits an operator's command. (spec/satellite/satellite.mu:141) */
+/** Submits an operator's command. */
 export type SteerSatellites = Rec & {
   readonly kind: 'SteerSatellites'
   readonly request: number
@@ -297,7 +259,6 @@ export type SteerSatellites = Rec & {
 
 /**
  * The answer: the satellites that are moving, and the reason if the command was refused or only partly carried out.
- * (spec/satellite/satellite.mu:143)
  */
 export type SatellitesSteered = Rec & {
   readonly kind: 'SatellitesSteered'
@@ -603,7 +564,7 @@ const QuorumForwarded$ = maker<QuorumForwarded>('kind', 'verdict')
 const Saying$ = maker<Saying>('number', 'payload')
 const Up$ = maker<Up>('kind', 'saying')
 
-/** The order of sequence numbers: by ring id, then by index. (spec/satellite/satellite.mu:146) */
+/** The order of sequence numbers: by ring id, then by index. */
 export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
@@ -612,7 +573,7 @@ export function precedes(one: Place, other: Place): boolean {
 
 /**
  * Removes the size of the whole message from a fragment, as the ring does on delivery. Parents and satellites of all versions can
- * read the result. (spec/satellite/satellite.mu:153)
+ * read the result.
  */
 export function asDelivered(payload: Payload): Payload {
   if (payload.kind === 'GroupFragmentOf') {
@@ -622,7 +583,7 @@ export function asDelivered(payload: Payload): Payload {
   return payload
 }
 
-/** Applies a join or leave to a node's set of processes. (spec/satellite/satellite.mu:159) */
+/** Applies a join or leave to a node's set of processes. */
 export function withJoinOrLeave(processes: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
   if (payload.kind === 'ProcJoin') {
     const { group, pid } = payload
@@ -635,14 +596,13 @@ export function withJoinOrLeave(processes: SortedSet<GroupPid>, payload: Payload
   return processes
 }
 
-/** spec/satellite/satellite.mu:165 */
 export function isJoinOrLeave(payload: Payload): boolean {
   return payload.kind === 'ProcJoin' || payload.kind === 'ProcLeave'
 }
 
 /**
  * Whether a message is a duplicate, given the latest id `previous` from its sender. Joins and leaves are always applied again, because
- * they may have been undone since. (spec/satellite/satellite.mu:169)
+ * they may have been undone since.
  */
 export function isDuplicate(previous: Stamp | null, messageId: Stamp, payload: Payload): boolean {
   if (previous !== null) return same(previous.born, messageId.born) &&
@@ -651,7 +611,7 @@ export function isDuplicate(previous: Stamp | null, messageId: Stamp, payload: P
   return false
 }
 
-/** The id to remember after a delivery. (spec/satellite/satellite.mu:174) */
+/** The id to remember after a delivery. */
 export function laterId(previous: Stamp | null, messageId: Stamp): Stamp {
   if (previous !== null) {
     if (same(previous.born, messageId.born) && previous.number > messageId.number) {
@@ -783,13 +743,11 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/satellite.mu:214 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
   state.life = x.wrote(9, int(state.life + 1, '214:29'))
 }
 
-/** spec/satellite/satellite.mu:216 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
   const reached = precedes(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
@@ -823,21 +781,18 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite/satellite.mu:242 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(18, state.parent === peer)) return x.refuse(18) // the peer is not the current parent
   detach(x)
 }
 
-/** spec/satellite/satellite.mu:247 */
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(19, state.parent === peer)) return x.refuse(19) // the peer is not the current parent
   detach(x)
 }
 
-/** spec/satellite/satellite.mu:265 */
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
   if (!x.asked(20, !state.leaving)) return x.refuse(20) // the satellite is already shutting down
@@ -851,12 +806,10 @@ function onLeaveParent(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:276 */
 function onFarewell(x: SatelliteWork): void {
   x.emit(ParentLeft$({ kind: 'ParentLeft' }))
 }
 
-/** spec/satellite/satellite.mu:284 */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { self } = x
   if (payload.kind === 'ShutdownNode') {
@@ -870,7 +823,6 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/satellite/satellite.mu:310 */
 function onDown(
   x: SatelliteWork,
   { place: sequence, payload, from: from2, number: number2 }: Down,
@@ -886,7 +838,6 @@ function onDown(
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:317 */
 function onRelayed(
   x: SatelliteWork,
   { place: sequence, payload, from: from2, stamp: messageId }: Relayed,
@@ -905,17 +856,13 @@ function onRelayed(
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:334 */
 function onMark(x: SatelliteWork, { place: sequence }: Mark, peer: NodeId): void {
   const { state } = x
   if (!x.asked(30, state.parent === peer)) return x.refuse(30) // the peer is not the current parent
   state.last = x.wrote(31, sequence)
 }
 
-/**
- * Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
- * (spec/satellite/satellite.mu:341)
- */
+/** Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG. */
 function onRoster(
   x: SatelliteWork,
   { place: sequence, ring, members: all, processes, told: deliveredUpTo, gap }: Roster,
@@ -956,7 +903,7 @@ function onRoster(
   }
 }
 
-/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:254) */
+/** Ends the session, and reports the loss of quorum to local clients. */
 function detach(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
@@ -969,7 +916,6 @@ function detach(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:278 */
 function reportQuorum(x: SatelliteWork, quorate: boolean): void {
   const { state } = x
   x.emit(QuorumForwarded$({
@@ -980,7 +926,6 @@ function reportQuorum(x: SatelliteWork, quorate: boolean): void {
 
 /**
  * Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
- * (spec/satellite/satellite.mu:295)
  */
 function enqueue(x: SatelliteWork, payload: Payload): void {
   const { state } = x
@@ -992,7 +937,6 @@ function enqueue(x: SatelliteWork, payload: Payload): void {
 
 /**
  * Sends a message to the parent, but not before the first `GroupSnapshot`, which could otherwise acknowledge it out of order.
- * (spec/satellite/satellite.mu:303)
  */
 function sendUpstream(x: SatelliteWork, numbered: Saying): void {
   const { state } = x
@@ -1004,10 +948,7 @@ function sendUpstream(x: SatelliteWork, numbered: Saying): void {
   } else {}
 }
 
-/**
- * Handles one of this satellite's own messages that has been delivered back.
- * (spec/satellite/satellite.mu:329)
- */
+/** Handles one of this satellite's own messages that has been delivered back. */
 function acknowledge(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
   state.owed = x.wrote(7, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
@@ -1084,7 +1025,6 @@ const rules: Rules<SatelliteConfig, SatelliteState> = {
   draft: (before, write) => produce<SatelliteState, Open<SatelliteState>>(before, write),
 }
 
-/** spec/satellite/satellite.mu:179 */
 export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   hears: Lost | LeaveParent | Multicast,
   emits: Detached
@@ -1103,7 +1043,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite/satellite',
-  hash: '51fa0066e543e29dd80ba134481d1116dc115e62156d89995b435a3b7bf8d7a5',
+  hash: $hashes['satellite/satellite.Satellite'],
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,

@@ -16,6 +16,7 @@ import {
 } from '../../src/core/reduce.ts'
 import { type List, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type Tell, TellShape, type Told, ToldShape, type Word } from '../satellite/messages.ts'
 import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payload } from '../totem/types.ts'
 
@@ -36,20 +37,15 @@ const Told$ = maker<Told>('kind', 'word', 'from')
  */
 export const parents: string = 'muster-satellites'
 
-/**
- * Encodes a message between parents. `read` decodes one, and returns an empty list for invalid bytes.
- * (spec/satellite/stacks.mu:19)
- */
+/** Encodes a message between parents. `read` decodes one, and returns an empty list for invalid bytes. */
 export function written(word: Word): string {
   return external('satellite/stacks.written', word)
 }
 
-/** spec/satellite/stacks.mu:20 */
 export function read(body2: string): List<Word> {
   return external('satellite/stacks.read', body2)
 }
 
-/** spec/satellite/stacks.mu:21 */
 export function sizeOf(body2: string): number {
   return external('satellite/stacks.sizeOf', body2)
 }
@@ -87,7 +83,6 @@ function react(name: string): Reaction<ParentWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/stacks.mu:28 */
 function onTell(x: ParentWordsWork, { word: content }: Tell): void {
   const body2 = written(content)
   x.emit(Multicast$({
@@ -96,7 +91,6 @@ function onTell(x: ParentWordsWork, { word: content }: Tell): void {
   }))
 }
 
-/** spec/satellite/stacks.mu:32 */
 function onDeliver(x: ParentWordsWork, { payload, from: peer }: Deliver): void {
   if (!x.asked(0, payload.kind === 'GroupMcast')) return x.refuse(0) // the message is not for the parents' group
   if (payload.kind === 'GroupMcast') {
@@ -126,7 +120,7 @@ const rules: Rules<ParentWordsConfig, ParentWordsState> = {
   draft: (before, write) => produce<ParentWordsState, Open<ParentWordsState>>(before, write),
 }
 
-/** Carries the messages between parents as CPG multicasts. (spec/satellite/stacks.mu:27) */
+/** Carries the messages between parents as CPG multicasts. */
 export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   hears: Tell | Deliver,
   emits: Multicast | Told,
@@ -135,7 +129,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: '5e087454d83fc84dccebe624984f8a87d9eced77d58394001920078580366361',
+  hash: $hashes['satellite/stacks.ParentWords'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -29,7 +29,6 @@ import type { Defect, Situation } from '../survival/situation.ts'
 
 /**
  * `continues`: the controller plans again by itself. Otherwise the scheduler may still have actions, which wait for the next event.
- * (spec/survival/dry-run.mu:14)
  */
 export type PredictedTransition = Rec & { readonly plan: Plan; readonly result: Round; readonly continues: boolean }
 
@@ -47,7 +46,6 @@ export const PredictedTransitionShape: RecordShape = {
 const PredictedTransition$ = maker<PredictedTransition>('plan', 'result', 'continues')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
-/** spec/survival/dry-run.mu:16 */
 export function predictTransition(before2: Situation, fencer: Fencer): PredictedTransition {
   const planned = $delegated('cluster/planner.planTransition', planTransition, idleInput(before2.cib))
   const plan = planWith(planned.steps, planned.transition.work)
@@ -55,17 +53,13 @@ export function predictTransition(before2: Situation, fencer: Fencer): Predicted
   return PredictedTransition$({ plan, result, continues: plansAgain(planned.replans, before2, result) })
 }
 
-/** spec/survival/dry-run.mu:23 */
 export function plansAgain(replans: List<Replan>, before2: Situation, result: Round): boolean {
   return size(replans) !== 0 ||
     causesEvent(before2, result) ||
     result.done.items.some(action => size(replansOf(action, before2, result.at)) !== 0)
 }
 
-/**
- * Whether something has failed, an agent has changed a promotion score, or a node has left.
- * (spec/survival/dry-run.mu:29)
- */
+/** Whether something has failed, an agent has changed a promotion score, or a node has left. */
 export function causesEvent(before2: Situation, result: Round): boolean {
   return size(result.failed) !== 0 ||
     size(result.unanswered) !== 0 ||
@@ -79,10 +73,7 @@ export function causesEvent(before2: Situation, result: Round): boolean {
     )
 }
 
-/**
- * Asks the planner about a successful action, given the states before and after its transition.
- * (spec/survival/dry-run.mu:37)
- */
+/** Asks the planner about a successful action, given the states before and after its transition. */
 export function replansOf(action: Deed, before2: Situation, after: Situation): List<Replan> {
   if (action.kind === 'Runs') {
     const { host: h, job } = action

@@ -77,7 +77,6 @@ import type { Service, Survey } from '../survival/survey.ts'
 const file = 'spec/survival/faults.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/survival/faults.mu:21 */
 export type Event =
   | Rec & { readonly kind: 'NodeLost'; readonly host: number }
   | Rec & { readonly kind: 'Standby'; readonly host: number }
@@ -98,7 +97,6 @@ export type Event =
 
 /**
  * The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
- * (spec/survival/faults.mu:43)
  */
 export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
 
@@ -182,10 +180,7 @@ const Job$ = maker<Job>(
 )
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
-/**
- * The faults that can occur in this state, limited to the given nodes, resources and fence devices.
- * (spec/survival/faults.mu:46)
- */
+/** The faults that can occur in this state, limited to the given nodes, resources and fence devices. */
 export function faultsAt(
   cluster: Situation,
   survey: Survey,
@@ -234,7 +229,6 @@ export function faultsAt(
 
 /**
  * The ways in which a resource can fail on a node. Fence devices, connections and resources in containers never fail to stop.
- * (spec/survival/faults.mu:63)
  */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
@@ -248,7 +242,7 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
-/** The repairs that can occur in this state. (spec/survival/faults.mu:72) */
+/** The repairs that can occur in this state. */
 export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   let all: List<Event> = new List<Event>(cluster.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
@@ -262,7 +256,6 @@ export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   return size(expiringResources(cluster, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:80 */
 export function isRepair(event: Event): boolean {
   return event.kind === 'NodeBack' ||
     event.kind === 'StandbyOver' ||
@@ -272,7 +265,7 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:89) */
+/** The state directly after an event, before the cluster reacts. */
 export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -347,7 +340,7 @@ export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, eve
   return alter(cluster, { silent: union(cluster.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:119) */
+/** The cluster as its CIB records it, with all pending operations completed. */
 export function asRecorded(cib: Cib): Situation {
   return alter(stateWithoutFaults(
     alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => withPendingCompleted(n))) }),
@@ -360,7 +353,6 @@ export function asRecorded(cib: Cib): Situation {
 
 /**
  * Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
- * (spec/survival/faults.mu:127)
  */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
@@ -371,7 +363,6 @@ export function failedEverywhere(cib: Cib, name2: string): boolean {
 
 /**
  * Brings all nodes up, grants all tickets and records past quorum (`panics`, no-quorum-panic). Failures, standby and maintenance remain.
- * (spec/survival/faults.mu:132)
  */
 export function bringAllUp(cluster: Situation, setup: Site_): Situation {
   let cluster2: Situation = cluster
@@ -409,10 +400,7 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
   return cluster2
 }
 
-/**
- * Replaces the promotion scores of a resource with those that its agent is known to set on each node.
- * (spec/survival/faults.mu:147)
- */
+/** Replaces the promotion scores of a resource with those that its agent is known to set on each node. */
 export function withPromotionScores(cluster: Situation, name2: string, scores: SortedMap<number, number>): Situation {
   let cluster2: Situation = cluster
   for (const [h, score] of pairs(scores)) {
@@ -438,7 +426,6 @@ export function withPromotionScores(cluster: Situation, name2: string, scores: S
 /**
  * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
  * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
- * (spec/survival/faults.mu:156)
  */
 export function withConfiguration(cluster: Situation, other: Cib): Situation {
   const removed = without(
@@ -461,10 +448,7 @@ export function withConfiguration(cluster: Situation, other: Cib): Situation {
   })
 }
 
-/**
- * Removes the failures, promotion scores and history of these resources from a node.
- * (spec/survival/faults.mu:172)
- */
+/** Removes the failures, promotion scores and history of these resources from a node. */
 export function withoutResources(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
     failures: new List<Failures>(node.failures.items.filter(f => !has(names, f.name))),
@@ -479,10 +463,7 @@ export function withoutResources(node: NodeEntry, names: SortedSet<string>): Nod
   })
 }
 
-/**
- * The tickets that constraints name. An `Unowned` constraint requires that the site does not own its ticket.
- * (spec/survival/faults.mu:183)
- */
+/** The tickets that constraints name. An `Unowned` constraint requires that the site does not own its ticket. */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
@@ -501,7 +482,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
- * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:197)
+ * operations that the search adds, and the order of the history is sufficient.
  */
 export function withPendingCompleted(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -517,17 +498,13 @@ export function withPendingCompleted(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:206 */
 export function asCompleted(o: Outcome): Outcome {
   return o.status === statusPending
     ? alter(o, { status: statusDone, code: Math.max(o.expected, exitOk), call: 0 })
     : alter(o, { call: 0 })
 }
 
-/**
- * The cluster as the partition `side` sees it, once it has lost all other members.
- * (spec/survival/faults.mu:213)
- */
+/** The cluster as the partition `side` sees it, once it has lost all other members. */
 export function partitionOf(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
   let cluster: Situation = alter(given2, { away: union(given2.away, others) })
@@ -541,7 +518,7 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
   return updateQuorumAndDc(cluster)
 }
 
-/** The cluster as the node `h` sees it, once it is cut off from the others. (spec/survival/faults.mu:221) */
+/** The cluster as the node `h` sees it, once it is cut off from the others. */
 export function isolatedView(cluster: Situation, h: number): Situation {
   const voting = cluster.voting
   if (voting !== null) return partitionOf(alter(cluster, { voting: cutOff(voting) }), setOf<number>([h]))
@@ -550,7 +527,6 @@ export function isolatedView(cluster: Situation, h: number): Situation {
 
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
- * (spec/survival/faults.mu:227)
  */
 export function disconnectNode(cluster: Situation, survey: Survey, h: number): Situation {
   let cluster2: Situation = cluster
@@ -585,7 +561,6 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
 
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
- * (spec/survival/faults.mu:251)
  */
 export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situation {
   let cluster2: Situation = cluster
@@ -618,7 +593,6 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
   return cluster2
 }
 
-/** spec/survival/faults.mu:268 */
 export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -634,7 +608,7 @@ export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet:
   return cluster2
 }
 
-/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:275) */
+/** Makes an operation of a resource fail on these nodes from now on. */
 export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -643,7 +617,6 @@ export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<n
 
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
- * (spec/survival/faults.mu:279)
  */
 export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -661,7 +634,6 @@ export function monitorOf(cluster: Situation, name2: string, h: number): Job | n
   return null
 }
 
-/** spec/survival/faults.mu:293 */
 export function monitorOperation(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -677,10 +649,7 @@ export function monitorOperation(of2: History, interval: number, expected: numbe
   })
 }
 
-/**
- * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
- * (spec/survival/faults.mu:308)
- */
+/** Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance. */
 export function failMonitor(cluster: Situation, name2: string, h: number): Situation {
   const job = monitorOf(cluster, name2, h)
   if (job !== null) return storeHistory(
@@ -701,10 +670,7 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
   return cluster
 }
 
-/**
- * The resources that have failures and a failure-timeout. A failed stop does not expire.
- * (spec/survival/faults.mu:328)
- */
+/** The resources that have failures and a failure-timeout. A failed stop does not expire. */
 export function expiringResources(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
@@ -715,10 +681,7 @@ export function expiringResources(cluster: Situation, survey: Survey): SortedSet
   )
 }
 
-/**
- * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
- * (spec/survival/faults.mu:338)
- */
+/** Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does. */
 export function cleanUpResources(cluster: Situation, names: SortedSet<string>): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
@@ -734,7 +697,6 @@ export function cleanUpResources(cluster: Situation, names: SortedSet<string>): 
 
 /**
  * The probe after a cleanup replaces a failed last action. It is assumed to find the resource running if it may be.
- * (spec/survival/faults.mu:351)
  */
 export function asProbedAgain(own: Own, name2: string): Own {
   return alter(own, {
@@ -748,7 +710,6 @@ export function asProbedAgain(own: Own, name2: string): Own {
   })
 }
 
-/** spec/survival/faults.mu:358 */
 export function asProbe(o: Outcome, active: boolean): Outcome {
   return o.interval === 0 && showsFailure(o)
     ? alter(o, {

@@ -16,7 +16,6 @@ const { itemAt, min, sum } = partialOps(file)
 /**
  * A fence device, as configured for one target. The nodes in `hosts` may use it. A device that is not `real` reports success and does
  * nothing. It waits for `delay` ms, and with `random` for an additional random time.
- * (spec/survival/fencer.mu:7)
  */
 export type Device = Rec & {
   readonly name: string
@@ -29,7 +28,7 @@ export type Device = Rec & {
 /**
  * The fencing topology. `levels` has the levels of each node, in the order in which they are tried. All devices of a level must succeed.
  * Without a topology, each device is a level. With `watchdog`, an isolated node resets itself. With `priorities`, the fencing of the
- * node with the higher resource priority is delayed. (spec/survival/fencer.mu:12)
+ * node with the higher resource priority is delayed.
  */
 export type Fencer = Rec & {
   readonly levels: List<List<List<Device>>>
@@ -61,7 +60,7 @@ export const FencerShape: RecordShape = {
   ],
 }
 
-/** The first level whose devices all respond and can be used by an online member. (spec/survival/fencer.mu:15) */
+/** The first level whose devices all respond and can be used by an online member. */
 export function levelFor(fencer: Fencer, cluster: Situation, target: number): List<Device> | null {
   const up = members(cluster.cib)
   return first(
@@ -73,22 +72,19 @@ export function levelFor(fencer: Fencer, cluster: Situation, target: number): Li
   )
 }
 
-/** Whether the fencing of the node is reported as successful. (spec/survival/fencer.mu:27) */
+/** Whether the fencing of the node is reported as successful. */
 export function confirms(fencer: Fencer, cluster: Situation, target: number): boolean {
   return fencer.watchdog || levelFor(fencer, cluster, target) !== null
 }
 
-/** Whether fencing really stops the node. (spec/survival/fencer.mu:31) */
+/** Whether fencing really stops the node. */
 export function kills(fencer: Fencer, cluster: Situation, target: number): boolean {
   const level = levelFor(fencer, cluster, target)
   if (level !== null) return level.items.some(d => d.real)
   return fencer.watchdog
 }
 
-/**
- * Whether two nodes that fence each other may both succeed. `one` and `other` are their views of the cluster.
- * (spec/survival/fencer.mu:37)
- */
+/** Whether two nodes that fence each other may both succeed. `one` and `other` are their views of the cluster. */
 export function races(fencer: Fencer, one: Situation, other: Situation): boolean {
   if (size(members(one.cib)) !== 1 || size(members(other.cib)) !== 1 || fencer.priorities) {
     return false

@@ -51,13 +51,10 @@ import { cloneMax, promotedMax } from '../policy/unpack/resources.ts'
 const file = 'spec/survival/lacks.mu'
 const { itemAt, nested, round, sum, valueAt } = partialOps(file)
 
-/**
- * The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted.
- * (spec/survival/lacks.mu:15)
- */
+/** The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted. */
 export type Goal = Rec & { readonly name: string; readonly leads: boolean }
 
-/** The reason why a resource cannot run, or be promoted, on one node. (spec/survival/lacks.mu:18) */
+/** The reason why a resource cannot run, or be promoted, on one node. */
 export type Obstacle =
   | Rec & { readonly kind: 'Threshold'; readonly name: string }
   | Rec & { readonly kind: 'Banned'; readonly constraint: string }
@@ -69,10 +66,9 @@ export type Obstacle =
   | Rec & { readonly kind: 'Scored'; readonly because: string }
   | Rec & { readonly kind: 'Unexplained' }
 
-/** spec/survival/lacks.mu:36 */
 export type Bar = Rec & { readonly host: number; readonly obstacle: Obstacle }
 
-/** The reason why a goal is not met. (spec/survival/lacks.mu:39) */
+/** The reason why a goal is not met. */
 export type Cause =
   | Rec & { readonly kind: 'Disabled' }
   | Rec & { readonly kind: 'Unmanaged' }
@@ -82,10 +78,7 @@ export type Cause =
   | Rec & { readonly kind: 'TicketOwned'; readonly ticket: string }
   | Rec & { readonly kind: 'Barred'; readonly bars: List<Bar> }
 
-/**
- * A goal that is not met. The goals in `dependents` are unmet only because this one is.
- * (spec/survival/lacks.mu:52)
- */
+/** A goal that is not met. The goals in `dependents` are unmet only because this one is. */
 export type Lack = Rec & { readonly goal: Goal; readonly cause: Cause; readonly followers: List<Goal> }
 
 export const GoalShape: RecordShape = {
@@ -163,10 +156,7 @@ const Scored$ = maker<Obstacle>('kind', 'because')
 const Unexplained$ = maker<Obstacle>('kind')
 const Goal$ = maker<Goal>('name', 'leads')
 
-/**
- * Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
- * (spec/survival/lacks.mu:55)
- */
+/** Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive. */
 export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
   const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
   const awaited = mapValues(
@@ -197,10 +187,7 @@ export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<L
   )
 }
 
-/**
- * Whether this cause would keep the goal unmet even if all its prerequisites were met.
- * (spec/survival/lacks.mu:77)
- */
+/** Whether this cause would keep the goal unmet even if all its prerequisites were met. */
 export function isSufficientCause(cause: Cause): boolean {
   if (cause.kind === 'Barred') {
     const { bars: obstacles } = cause
@@ -216,7 +203,6 @@ export function isSufficientCause(cause: Cause): boolean {
 
 /**
  * Follows each goal's first awaited prerequisite until a goal awaits none. For a cycle, it returns the cycle's least goal.
- * (spec/survival/lacks.mu:88)
  */
 export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
   let path: List<Goal> = List.of<Goal>()
@@ -231,7 +217,6 @@ export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
     : first(without(toSet(path), toSet(before(path, current)))) ?? current
 }
 
-/** spec/survival/lacks.mu:98 */
 export function causeOf(work: Work_, goal: Goal, r: number): Cause {
   const resource = itemAt(work.resources, r, '99:18')
   if (isDisabled(work, goal, r)) {
@@ -266,7 +251,6 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
   return Barred$({ kind: 'Barred', bars: goal.leads ? obstaclesToPromotion(work, r) : obstaclesToStart(work, r) })
 }
 
-/** spec/survival/lacks.mu:119 */
 export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
@@ -277,7 +261,7 @@ export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
     itemAt(work.resources, top, '127:10').sort === 'Clone' && cloneMax(work, top) === 0
 }
 
-/** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:131) */
+/** A resource and its ancestors, such as its group and its clone. */
 export function selfAndAncestors(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
@@ -292,7 +276,6 @@ export function selfAndAncestors(work: Work_, r: number): SortedSet<number> {
 /**
  * The obstacle to starting the resource on each available node that could run it. Fence devices and remote connections run only on
  * cluster nodes. A bundle's primitive runs only on that bundle's nodes, and no other resource runs there.
- * (spec/survival/lacks.mu:140)
  */
 export function obstaclesToStart(work: Work_, r: number): List<Bar> {
   const resource = itemAt(work.resources, r, '141:18')
@@ -308,14 +291,12 @@ export function obstaclesToStart(work: Work_, r: number): List<Bar> {
   )
 }
 
-/** spec/survival/lacks.mu:154 */
 export function bundleOf(work: Work_, h: number): number | null {
   const c = itemAt(work.hosts, h, '154:57').connection
   if (c !== null) return itemAt(work.resources, c, '155:14').bundle
   return null
 }
 
-/** spec/survival/lacks.mu:159 */
 export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reason>): Obstacle {
   const ancestry = selfAndAncestors(work, r)
   const locations = new List<Spot>(
@@ -364,14 +345,13 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
   return Unexplained$({ kind: 'Unexplained' })
 }
 
-/** spec/survival/lacks.mu:196 */
 export function isStoppedOnFailure(work: Work_, r: number): boolean {
   return indices(work.hosts).items.some(
     h => historyOn(work, r, h).items.some(o => o.latest && onFailOf(work, r, o.task, o.interval) === 'stop')
   )
 }
 
-/** The obstacle to promotion on each available node that runs an instance. (spec/survival/lacks.mu:201) */
+/** The obstacle to promotion on each available node that runs an instance. */
 export function obstaclesToPromotion(work: Work_, r: number): List<Bar> {
   const all = new List<Resource>(
     work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '202:57').entry && size(i.active) !== 0),
@@ -383,7 +363,6 @@ export function obstaclesToPromotion(work: Work_, r: number): List<Bar> {
   )
 }
 
-/** spec/survival/lacks.mu:210 */
 export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle {
   const ancestry = selfAndAncestors(work, r)
   if (!itemAt(work.cib.nodes, h, '212:14').promotions.items.some(
@@ -416,7 +395,6 @@ export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle
 
 /**
  * The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
- * (spec/survival/lacks.mu:236)
  */
 export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> {
   const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '237:20').entry))
@@ -449,10 +427,7 @@ export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> 
   return new List<Goal>(all.items.filter(g => !same(g, goal)))
 }
 
-/**
- * The mandatory ordering constraints for which the resource's start or promotion waits.
- * (spec/survival/lacks.mu:256)
- */
+/** The mandatory ordering constraints for which the resource's start or promotion waits. */
 export function ordersBefore(work: Work_, r: number): List<Order> {
   const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '257:20').entry))
   let all: List<Order> = List.of<Order>()
@@ -486,10 +461,7 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
   )
 }
 
-/**
- * The members that precede the resource in its group, and the containers in which it runs.
- * (spec/survival/lacks.mu:270)
- */
+/** The members that precede the resource in its group, and the containers in which it runs. */
 export function implicitPrerequisites(work: Work_, r: number): List<number> {
   const resource = itemAt(work.resources, r, '271:18')
   const parent = itemAt(work.resources, resource.parent ?? r, '272:16')
@@ -502,10 +474,7 @@ export function implicitPrerequisites(work: Work_, r: number): List<number> {
   )
 }
 
-/**
- * The goals of the CIB's resource `e` and of all its members. With `promote`, they include promotion.
- * (spec/survival/lacks.mu:280)
- */
+/** The goals of the CIB's resource `e` and of all its members. With `promote`, they include promotion. */
 export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
   return nested(
     () => {

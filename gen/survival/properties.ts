@@ -23,17 +23,14 @@ const { itemAt, valueAt } = partialOps(file)
 
 /**
  * How the reaction to an event ends. The cluster becomes quiescent, waits for fencing that no device can perform, or loops. In a loop,
- * it repeats the actions `again`, and meets the defects `failed` each time. (spec/survival/properties.mu:15)
+ * it repeats the actions `again`, and meets the defects `failed` each time.
  */
 export type Finish =
   | Rec & { readonly kind: 'Rests' }
   | Rec & { readonly kind: 'Waits'; readonly unanswered: SortedSet<Request> }
   | Rec & { readonly kind: 'Loops'; readonly again: List<Deed>; readonly failed: SortedSet<Defect> }
 
-/**
- * A cluster after it has reacted to an event, with the actions that it executed.
- * (spec/survival/properties.mu:21)
- */
+/** A cluster after it has reacted to an event, with the actions that it executed. */
 export type Scene = Rec & {
   readonly at: Situation
   readonly survey: Survey
@@ -41,7 +38,6 @@ export type Scene = Rec & {
   readonly done: List<Deed>
 }
 
-/** spec/survival/properties.mu:28 */
 export type Violation =
   | Rec & { readonly kind: 'Stranded'; readonly lack: Lack }
   | Rec & {
@@ -130,7 +126,7 @@ const Overlaps$ = maker<Violation>('kind', 'name')
 
 /**
  * The violations in a single result. `start` is the survey before the first fault, if a fault has occurred. An outage that existed then
- * is not reported again. (spec/survival/properties.mu:51)
+ * is not reported again.
  */
 export function violationsIn(result: Scene, start: Survey | null): List<Violation> {
   const it = result.finish
@@ -166,7 +162,6 @@ export function violationsIn(result: Scene, start: Survey | null): List<Violatio
   )
 }
 
-/** spec/survival/properties.mu:74 */
 export function multipleActive(survey: Survey): List<Violation> {
   return new List<Violation>(
     pairs(survey.services).filter(([name2, s]) => !s.cloned && size(s.hosts) > 1).map(
@@ -175,7 +170,7 @@ export function multipleActive(survey: Survey): List<Violation> {
   )
 }
 
-/** Whether the primitive runs, or is promoted, as the goal requires. (spec/survival/properties.mu:78) */
+/** Whether the primitive runs, or is promoted, as the goal requires. */
 export function isMet(survey: Survey, goal: Goal): boolean {
   return !survey.lacks.items.some(l => l.goal.name === goal.name && (goal.leads || !l.goal.leads)) &&
     size(
@@ -186,10 +181,7 @@ export function isMet(survey: Survey, goal: Goal): boolean {
       0
 }
 
-/**
- * Whether an outage is unintended: the resource is not disabled, or other resources are down because of it.
- * (spec/survival/properties.mu:84)
- */
+/** Whether an outage is unintended: the resource is not disabled, or other resources are down because of it. */
 export function isUnintended(outage: Lack): boolean {
   return !same(outage.cause, Disabled$({ kind: 'Disabled' })) || size(outage.followers) !== 0
 }
@@ -197,7 +189,6 @@ export function isUnintended(outage: Lack): boolean {
 /**
  * Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
  * alone during maintenance. `auxiliary` resources are fence devices and connections; a `Blocked` one is active but cannot be recovered.
- * (spec/survival/properties.mu:88)
  */
 export function isAvoidable(result: Scene, outage: Lack): boolean {
   const service = valueAt(result.survey.services, outage.goal.name, '89:17')
@@ -214,10 +205,7 @@ export function isAvoidable(result: Scene, outage: Lack): boolean {
   return false
 }
 
-/**
- * Whether the resource, or one that it must be colocated with, really cannot run on the node.
- * (spec/survival/properties.mu:100)
- */
+/** Whether the resource, or one that it must be colocated with, really cannot run on the node. */
 export function isDefective(result: Scene, blocked: Bar): boolean {
   const it = blocked.obstacle
   if (it.kind === 'Threshold') {
@@ -229,7 +217,7 @@ export function isDefective(result: Scene, blocked: Bar): boolean {
   return result.at.defects.items.some(d2 => d2.host === blocked.host)
 }
 
-/** Whether the obstacle disappears when the failure-timeout expires. (spec/survival/properties.mu:108) */
+/** Whether the obstacle disappears when the failure-timeout expires. */
 export function obstacleExpires(result: Scene, blocked: Bar): boolean {
   const it = blocked.obstacle
   if (it.kind === 'Threshold') {
@@ -241,7 +229,7 @@ export function obstacleExpires(result: Scene, blocked: Bar): boolean {
 
 /**
  * The resources that were interrupted although the event did not affect them. `Moved` and `Restarted` are reported only if
- * `muster check` finds a change of the configuration that avoids them. (spec/survival/properties.mu:117)
+ * `muster check` finds a change of the configuration that avoids them.
  */
 export function disturbances(was: Scene, event: Event, now: Scene): List<Violation> {
   if (!same(now.finish, Rests$({ kind: 'Rests' })) ||
@@ -275,17 +263,13 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   return toList(all)
 }
 
-/** spec/survival/properties.mu:142 */
 export function unmetGoals(survey: Survey): SortedSet<Goal> {
   return setOf<Goal>(
     survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '143:46').auxiliary).map(l => l.goal),
   )
 }
 
-/**
- * Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role.
- * (spec/survival/properties.mu:146)
- */
+/** Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role. */
 export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolean): boolean {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -305,7 +289,7 @@ export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolea
 
 /**
  * Whether the reaction of the isolated node `h` matters: the others do not kill it, or it may kill them first. `others` is their state
- * before they react. (spec/survival/properties.mu:157)
+ * before they react.
  */
 export function mayKeepRunning(fencer: Fencer, others: Situation, h: number): boolean {
   return has(ringNodes(others.cib), h) &&
@@ -313,10 +297,7 @@ export function mayKeepRunning(fencer: Fencer, others: Situation, h: number): bo
     (!isKilled(fencer, others, h) || size(members(others.cib)) === 1)
 }
 
-/**
- * Whether the partition `side` is allowed to fence the node, and its devices really stop it.
- * (spec/survival/properties.mu:163)
- */
+/** Whether the partition `side` is allowed to fence the node, and its devices really stop it. */
 export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
   const options = optionsOf(side.cib)
   return options.fencing && (options.quorate || options.policy === 'Ignore') && kills(fencer, side, h)
@@ -324,7 +305,6 @@ export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
 
 /**
  * The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.
- * (spec/survival/properties.mu:169)
  */
 export function splitViolations(fencer: Fencer, was: Scene, h: number, others: Scene, alone: Scene): List<Violation> {
   const isFenced = isKilled(fencer, others.at, h)
@@ -347,17 +327,14 @@ export function splitViolations(fencer: Fencer, was: Scene, h: number, others: S
   return all
 }
 
-/**
- * The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started.
- * (spec/survival/properties.mu:195)
- */
+/** The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started. */
 export function exclusiveHosts(service: Service): SortedSet<number> {
   return service.cloned ? service.leaders : service.hosts
 }
 
 /**
  * The fault budget below which a violation is not reported. Some single events amount to two faults: a split in which both nodes are
- * fenced, and a failure followed by a failed recovery. (spec/survival/properties.mu:199)
+ * fenced, and a failure followed by a failed recovery.
  */
 export function minimumFaults(violation: Violation, events: List<Event>): number {
   return same(violation, FenceRace$({ kind: 'FenceRace' })) ||

@@ -16,7 +16,6 @@ const { div, int, sum } = partialOps(file)
 /**
  * The quorum settings of a cluster. `votes` has those of each node, and `device` those that the quorum device gives to this partition.
  * `tieBreakers` lists the nodes in the order of auto_tie_breaker_node, and `decider` is the first of them in the last majority.
- * (spec/survival/quorum.mu:6)
  */
 export type Voting = Rec & {
   readonly votes: SortedMap<number, number>
@@ -56,10 +55,7 @@ const Voting$ = maker<Voting>(
   'decider',
 )
 
-/**
- * The settings that pcs and crmsh write by default: one vote for each node, and two_node for a pair.
- * (spec/survival/quorum.mu:18)
- */
+/** The settings that pcs and crmsh write by default: one vote for each node, and two_node for a pair. */
 export function defaultVoting(hosts: SortedSet<number>): Voting {
   return Voting$({
     votes: mapOf<number, number>(hosts.items.map(h => [h, 1] as const)),
@@ -73,7 +69,6 @@ export function defaultVoting(hosts: SortedSet<number>): Voting {
   })
 }
 
-/** spec/survival/quorum.mu:30 */
 export function votesAmong(voting: Voting, up: SortedSet<number>): number {
   return int(
     sum(pairs(voting.votes).filter(([h, v]) => has(up, h)).map(([h, v]) => v), '30:52') + voting.device,
@@ -81,22 +76,17 @@ export function votesAmong(voting: Voting, up: SortedSet<number>): number {
   )
 }
 
-/** spec/survival/quorum.mu:32 */
 export function hasMajority(voting: Voting, up: SortedSet<number>): boolean {
   return int(2 * votesAmong(voting, up), '33:3') > voting.expected ||
     voting.twoNode && size(up) <= 2 && size(voting.tieBreakers) === 0
 }
 
-/** spec/survival/quorum.mu:35 */
 export function isQuorate(voting: Voting, up: SortedSet<number>): boolean {
   return hasMajority(voting, up) ||
     votesAmong(voting, up) === div(voting.expected, 2, '36:56') && has(up, voting.decider ?? -1)
 }
 
-/**
- * The settings after these nodes have been the members for longer than last_man_standing_window.
- * (spec/survival/quorum.mu:39)
- */
+/** The settings after these nodes have been the members for longer than last_man_standing_window. */
 export function settleVoting(voting: Voting, up: SortedSet<number>): Voting {
   let voting2: Voting = voting
   const total = votesAmong(voting2, up)
@@ -109,10 +99,7 @@ export function settleVoting(voting: Voting, up: SortedSet<number>): Voting {
   return voting2
 }
 
-/**
- * The settings as a node sees them that is cut off. The quorum device votes for the other side.
- * (spec/survival/quorum.mu:48)
- */
+/** The settings as a node sees them that is cut off. The quorum device votes for the other side. */
 export function cutOff(voting: Voting): Voting {
   return voting.deviceVotesForAll ? voting : alter(voting, { device: 0 })
 }

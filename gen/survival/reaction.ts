@@ -80,20 +80,18 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
- * (spec/survival/reaction.mu:20)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:23) */
+/** A resource on a node. */
 export type Copy = Rec & { readonly name: string; readonly host: number }
 
-/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:26) */
+/** A request to fence a node, or with `on` to unfence it. */
 export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
  * `failed` the defects that made an operation fail. `reloadsDue` lists the resources that migrated instead of reloading.
- * (spec/survival/reaction.mu:30)
  */
 export type Round = Rec & {
   readonly at: Situation
@@ -151,7 +149,6 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const defaultPromotionScore: number = 5
 
-/** spec/survival/reaction.mu:38 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
   return planWith(
@@ -160,7 +157,6 @@ export function planOf(cib: Cib): Plan {
   )
 }
 
-/** spec/survival/reaction.mu:46 */
 export function planWith(steps: SortedMap<number, Step>, work: Work_): Plan {
   const quiescent = steps.values.every(s => !changesState(s.deed))
   return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(work, quiescent) })
@@ -168,7 +164,7 @@ export function planWith(steps: SortedMap<number, Step>, work: Work_): Plan {
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:53)
+ * Those are omitted.
  */
 export function executableSteps(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -185,7 +181,7 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:67)
+ * changed to record that.
  */
 export function withGuestFencing(work: Work_, id: number, step: Step): Step {
   const action = itemAt(work.actions, id, '68:16')
@@ -194,7 +190,7 @@ export function withGuestFencing(work: Work_, id: number, step: Step): Step {
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:74) */
+/** Whether an action changes the state of the cluster. */
 export function changesState(action: Deed): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
@@ -206,7 +202,6 @@ export function changesState(action: Deed): boolean {
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:81)
  */
 export function maxTransitions(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -214,7 +209,7 @@ export function maxTransitions(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:85)
+ * for it. Unfencing fails only if, in addition, some device is unresponsive.
  */
 export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
@@ -256,22 +251,19 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
   return result
 }
 
-/**
- * The steps that begin next. Only a plan of Muster's controller can have a cycle, which `readySteps` breaks.
- * (spec/survival/reaction.mu:110)
- */
+/** The steps that begin next. Only a plan of Muster's controller can have a cycle, which `readySteps` breaks. */
 export function nextIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const ready = readyIn(left, stuck)
   return size(ready) === 0 && size(stuck) === 0 ? toSet(readySteps(left)) : ready
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:116) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:122) */
+/** Executes one action, and records its result. */
 export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -336,18 +328,12 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
   return result2
 }
 
-/**
- * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:166)
- */
+/** The task under which an operation is recorded. A live migration and a reload leave the same state as a start. */
 export function taskOf(job: Job): string {
   return job.task === taskMigrateFrom || job.task === taskReloadAgent ? taskStart : job.task
 }
 
-/**
- * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:169)
- */
+/** The instances that were stopped or demoted. A live migration does not count as an interruption. */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
   let migrated: SortedSet<Copy> = emptySet<Copy>()
@@ -376,20 +362,17 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:187) */
+/** A node's operation history. */
 export function historyAt(cluster: Situation, h: number): Own {
   return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '187:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:190) */
+/** Records a whole operation, from its beginning to its result. */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
-/**
- * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:194)
- */
+/** Replaces a node's operation history. A remote or guest node is also marked as online. */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
   const node = itemAt(cluster2.cib.nodes, h, '195:14')
@@ -408,7 +391,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:202)
+ * anonymous clones too.
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -422,7 +405,6 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:212)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
@@ -444,7 +426,6 @@ export function applyFencing(cluster: Situation, h: number): Situation {
   return cluster2
 }
 
-/** spec/survival/reaction.mu:224 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -464,10 +445,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
   return cluster2
 }
 
-/**
- * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:233)
- */
+/** Records a successful operation, with its effects on remote nodes and promotion scores. */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
   const found = isProbe(job) &&
@@ -494,7 +472,6 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** spec/survival/reaction.mu:249 */
 export function isReloadDue(history: History): boolean {
   return history.changedSinceStart === 'Reloadable' ||
     history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')
@@ -502,7 +479,6 @@ export function isReloadDue(history: History): boolean {
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:254)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
@@ -512,7 +488,7 @@ export function keepingReload(own: Own, job: Job): Own {
   return withReloadDue(own, job)
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:263) */
+/** Marks the remote node of this name as online. */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
@@ -533,10 +509,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
   return cluster2
 }
 
-/**
- * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:273)
- */
+/** Removes the promotion score of an instance that stops. A negative or permanent score remains. */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -564,7 +537,6 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:285)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -607,7 +579,6 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:302)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === taskStop ||
@@ -627,7 +598,6 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
   )
 }
 
-/** spec/survival/reaction.mu:318 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

@@ -13,10 +13,7 @@ import type { Plan, Round } from '../survival/reaction.ts'
  * Released names of `survival/reaction` that Muster itself does not use. They ask the planner, as `survival/dry-run` does.
  */
 
-/**
- * The part of the scheduler's plan for `cib` that the controller executes before it plans again.
- * (spec/survival/released.mu:11)
- */
+/** The part of the scheduler's plan for `cib` that the controller executes before it plans again. */
 export function firstPartOf(plan: Plan, cib: Cib): Plan {
   return alter(plan, {
     steps: keepKeys(
@@ -26,7 +23,6 @@ export function firstPartOf(plan: Plan, cib: Cib): Plan {
   })
 }
 
-/** spec/survival/released.mu:14 */
 export function causesTransition(before2: Cib, result: Round): boolean {
   return plansAgain(
     $delegated('cluster/planner.planTransition', planTransition, idleInput(before2)).replans,
@@ -35,7 +31,6 @@ export function causesTransition(before2: Cib, result: Round): boolean {
   )
 }
 
-/** spec/survival/released.mu:17 */
 export function leavesRoleVacant(start: Deed, work: Work_): boolean {
   return isOfPromotable(start, work) && !startsBesidePromoted(start, work)
 }

@@ -16,12 +16,11 @@ import { type Voting, VotingShape, defaultVoting, isQuorate, settleVoting } from
 const file = 'spec/survival/situation.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** An operation of a resource that fails on a node every time. (spec/survival/situation.mu:9) */
+/** An operation of a resource that fails on a node every time. */
 export type Defect = Rec & { readonly name: string; readonly host: number; readonly task: string }
 
 /**
  * One state of the search. Here and in the other files, a node (`host`, `h`) is an index into the CIB's list of nodes.
- * (spec/survival/situation.mu:12)
  */
 export type Situation = Rec & {
   readonly cib: Cib
@@ -82,7 +81,6 @@ const Situation$ = maker<Situation>(
 /** The attribute value "1", which also counts as true. */
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/survival/situation.mu:30 */
 export function stateWithoutFaults(cib: Cib): Situation {
   return Situation$({
     cib,
@@ -100,30 +98,28 @@ export function stateWithoutFaults(cib: Cib): Situation {
 
 /**
  * The node's `#kind` attribute: "cluster", "remote" or "container". A satellite, which has no connection resource, counts as "remote".
- * (spec/survival/situation.mu:45)
  */
 export function kindOf(node: NodeEntry): string {
   return isSatellite(node) ? 'remote' : textValue(merged(take(node.permanent, 1), emptyContext), '#kind', 'cluster')
 }
 
-/** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:49) */
+/** The corosync nodes. Any other node is online only while its connection is. */
 export function ringNodes(cib: Cib): SortedSet<number> {
   return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '49:81')) === 'cluster'))
 }
 
-/** The corosync nodes that are online. (spec/survival/situation.mu:52) */
+/** The corosync nodes that are online. */
 export function members(cib: Cib): SortedSet<number> {
   return only(ringNodes(cib), h => isUp(itemAt(cib.nodes, h, '52:73')))
 }
 
-/** spec/survival/situation.mu:54 */
 export function isUp(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.member > 0
   return false
 }
 
-/** Recomputes quorum and the DC after a membership change. (spec/survival/situation.mu:60) */
+/** Recomputes quorum and the DC after a membership change. */
 export function updateQuorumAndDc(cluster: Situation): Situation {
   let cluster2: Situation = cluster
   const up = members(cluster2.cib)
@@ -163,19 +159,16 @@ export function updateQuorumAndDc(cluster: Situation): Situation {
   return cluster2
 }
 
-/** spec/survival/situation.mu:73 */
 export function booleanValue(truth: boolean): Value {
   return Value$({ text: truth ? 'true' : 'false', truth, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** spec/survival/situation.mu:93 */
 export function withoutAttributes(blocks: List<Block>, names: SortedSet<string>): List<Block> {
   return new List<Block>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
 }
 
 /**
  * Sets or deletes a permanent node attribute. It is set in the first nvpair set, which has the built-in attributes and always applies.
- * (spec/survival/situation.mu:97)
  */
 export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): NodeEntry {
   let node: NodeEntry = alter(given2, {

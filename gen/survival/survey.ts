@@ -33,7 +33,7 @@ import { type Goal, type Lack, LackShape, outagesOf } from '../survival/lacks.ts
 const file = 'spec/survival/survey.mu'
 const { itemAt } = partialOps(file)
 
-/** A primitive with all its instances. (spec/survival/survey.mu:13) */
+/** A primitive with all its instances. */
 export type Service = Rec & {
   readonly instance: number
   readonly top: string
@@ -52,7 +52,6 @@ export type Service = Rec & {
 /**
  * The primitives by name, and the nodes that can run resources. `outages` is computed only if the cluster is quiescent (the scheduler
  * plans no change) and can start resources, which requires a node and, if fencing is enabled, a fence device.
- * (spec/survival/survey.mu:36)
  */
 export type Survey = Rec & {
   readonly services: SortedMap<string, Service>
@@ -108,7 +107,6 @@ const Service$ = maker<Service>(
 )
 const Goal$ = maker<Goal>('name', 'leads')
 
-/** spec/survival/survey.mu:38 */
 export function surveyOf(work: Work_, quiescent: boolean): Survey {
   const services = servicesOf(work)
   return Survey$({
@@ -124,7 +122,6 @@ export function surveyOf(work: Work_, quiescent: boolean): Survey {
   })
 }
 
-/** spec/survival/survey.mu:49 */
 export function servicesOf(work: Work_): SortedMap<string, Service> {
   let all: SortedMap<string, Service> = emptyMap<string, Service>()
   for (const r of indices(work.resources).items) {
@@ -152,7 +149,6 @@ export function servicesOf(work: Work_): SortedMap<string, Service> {
 /**
  * The nodes on which a resource is recorded only because of a live migration. It is then recorded on both nodes, but runs on one.
  * The duplicate is the target of a partial migration, or the source of a dangling one.
- * (spec/survival/survey.mu:67)
  */
 export function migrationDuplicates(resource: Resource): SortedSet<number> {
   const m = resource.migration
@@ -160,7 +156,6 @@ export function migrationDuplicates(resource: Resource): SortedSet<number> {
   return toSet(resource.dangling)
 }
 
-/** spec/survival/survey.mu:72 */
 export function serviceOf(work: Work_, r: number): Service {
   const resource = itemAt(work.resources, r, '73:18')
   const top = itemAt(work.resources, topOf(work, r), '74:13')
@@ -184,7 +179,7 @@ export function serviceOf(work: Work_, r: number): Service {
   })
 }
 
-/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:95) */
+/** The goals that are not met, each with the first instance of its primitive. */
 export function missingGoals(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
@@ -200,10 +195,7 @@ export function missingGoals(work: Work_, services: SortedMap<string, Service>):
   )
 }
 
-/**
- * Whether the resource has failed and is blocked, so that the cluster may not recover it.
- * (spec/survival/survey.mu:108)
- */
+/** Whether the resource has failed and is blocked, so that the cluster may not recover it. */
 export function isStuck(work: Work_, service: Service): boolean {
   const resource = itemAt(work.resources, service.instance, '109:18')
   return resource.blocked &&
@@ -216,7 +208,6 @@ export function isStuck(work: Work_, service: Service): boolean {
 /**
  * Whether this resource of a bundle may be inactive without counting as an outage. One running container is enough for a bundle, and
  * only the primitive inside it, which is cloned, must then run too. If no container runs, only the first one counts as an outage.
- * (spec/survival/survey.mu:118)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(

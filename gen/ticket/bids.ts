@@ -8,13 +8,10 @@ import { type Rec, maker } from '../../src/core/value.ts'
  * nodes, then the one that comes first in booth.conf. A site that bids 0 does not get the ticket, and releases one that it owns.
  */
 
-/** `failback`: the site takes the ticket from an owner with a lower bid. (spec/ticket/bids.mu:5) */
+/** `failback`: the site takes the ticket from an owner with a lower bid. */
 export type Bid = Rec & { readonly value: number; readonly failback: boolean }
 
-/**
- * The bid that a site sends to the other members. Its value is 0 while the site could not take the ticket.
- * (spec/ticket/bids.mu:7)
- */
+/** The bid that a site sends to the other members. Its value is 0 while the site could not take the ticket. */
 export type Offer = Rec & { readonly value: number; readonly failback: boolean; readonly nodes: number }
 
 export const BidShape: RecordShape = {
@@ -39,7 +36,6 @@ const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 
 /**
  * Whether offer `one` beats `other`. A site without a bid ranks below all positive bids. `precedes`: the first site wins a tie.
- * (spec/ticket/bids.mu:10)
  */
 export function outbids(one: Offer | null, other: Offer | null, precedes: boolean): boolean {
   const none = Offer$({ value: 0, failback: false, nodes: 0 })
@@ -51,14 +47,13 @@ export function outbids(one: Offer | null, other: Offer | null, precedes: boolea
 
 /**
  * Whether the offer asks for a fail-back from an owner that bids `value`. Node counts are ignored, so that a node that joins or leaves
- * moves no service. (spec/ticket/bids.mu:20)
+ * moves no service.
  */
 export function reclaims(offer: Offer | null, value: number): boolean {
   if (offer !== null) return offer.failback && offer.value > value
   return false
 }
 
-/** spec/ticket/bids.mu:25 */
 export function wouldTake(offer: Offer | null): boolean {
   if (offer !== null) return offer.value > 0
   return true

@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type Bid, BidShape, type Offer } from '../ticket/bids.ts'
 import {
   type Consult,
@@ -45,7 +46,7 @@ import {
 const file = 'spec/ticket/candidacy.mu'
 const { int, min, mod, unmatched } = partialOps(file)
 
-/** An `attr-prereq`. It applies to grants by an operator, or else to elections. (spec/ticket/candidacy.mu:14) */
+/** An `attr-prereq`. It applies to grants by an operator, or else to elections. */
 export type Prerequisite = Rec & {
   readonly byOperator: boolean
   readonly name: string
@@ -56,7 +57,6 @@ export type Prerequisite = Rec & {
 /**
  * The partition of the cluster node beside this member. `configured`: all nodes of the site. `fencing`: `stonith-enabled`.
  * `needsQuorum`: `no-quorum-policy` is not `ignore`. `maintenance`: `maintenance-mode`.
- * (spec/ticket/candidacy.mu:17)
  */
 export type Partition = Rec & {
   readonly members: SortedSet<NodeId>
@@ -67,29 +67,24 @@ export type Partition = Rec & {
   readonly maintenance: boolean
 }
 
-/** spec/ticket/candidacy.mu:26 */
 export type SetBid = Rec & { readonly kind: 'SetBid'; readonly bid: Bid | null }
 
-/** spec/ticket/candidacy.mu:27 */
 export type SetAttribute = Rec & { readonly kind: 'SetAttribute'; readonly name: string; readonly value: string | null }
 
-/**
- * Sent to a floating member at its start: the bid and the attributes that its predecessor left in the cluster.
- * (spec/ticket/candidacy.mu:29)
- */
+/** Sent to a floating member at its start: the bid and the attributes that its predecessor left in the cluster. */
 export type Restore = Rec & {
   readonly kind: 'Restore'
   readonly bid: Bid | null
   readonly attributes: SortedMap<string, string>
 }
 
-/** To the host, before an election: ask the cluster now. (spec/ticket/candidacy.mu:31) */
+/** To the host, before an election: ask the cluster now. */
 export type SurveyCluster = Rec & { readonly kind: 'SurveyCluster' }
 
 /**
  * The answer. It also comes regularly while the site bids, its member floats or its cluster is `unavailable`. `None` if the node
  * does not answer.
- * `leftActive`: it has shut down, and left resources of the ticket active. (spec/ticket/candidacy.mu:35)
+ * `leftActive`: it has shut down, and left resources of the ticket active.
  */
 export type PartitionIs = Rec & {
   readonly kind: 'PartitionIs'
@@ -97,13 +92,11 @@ export type PartitionIs = Rec & {
   readonly leftActive: boolean
 }
 
-/** `run` distinguishes the result from that of an earlier run. (spec/ticket/candidacy.mu:37) */
+/** `run` distinguishes the result from that of an earlier run. */
 export type RunHandler = Rec & { readonly kind: 'RunHandler'; readonly run: number }
 
-/** spec/ticket/candidacy.mu:38 */
 export type KillHandler = Rec & { readonly kind: 'KillHandler' }
 
-/** spec/ticket/candidacy.mu:39 */
 export type HandlerEnded = Rec & { readonly kind: 'HandlerEnded'; readonly run: number; readonly passed: boolean }
 
 export const PrerequisiteShape: RecordShape = {
@@ -206,7 +199,6 @@ const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 /**
  * Whether this partition may act for its site. With fencing the cluster starts its member once only. Without, it takes more than half
  * of the nodes, or half with the lowest id: no two partitions have that, whatever their quorum options.
- * (spec/ticket/candidacy.mu:43)
  */
 export function isPrincipal(p: Partition): boolean {
   const share = 2 * size(intersect(p.members, p.configured)) - size(p.configured)
@@ -214,15 +206,11 @@ export function isPrincipal(p: Partition): boolean {
     p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '45:94')))
 }
 
-/** spec/ticket/candidacy.mu:48 */
 export function canRun(p: Partition): boolean {
   return p.quorate || !p.needsQuorum
 }
 
-/**
- * The first prerequisite that fails. A missing attribute fails every `eq` test, and passes every `ne` test.
- * (spec/ticket/candidacy.mu:51)
- */
+/** The first prerequisite that fails. A missing attribute fails every `eq` test, and passes every `ne` test. */
 export function unmet(
   prerequisites: List<Prerequisite>,
   attributes: SortedMap<string, string>,
@@ -349,14 +337,12 @@ function react(name: string): Reaction<CandidacyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/candidacy.mu:155 */
 function onStart(x: CandidacyWork): void {
   const { config } = x
   if (!x.asked(16, !config.floating)) return x.refuse(16) // the stored state of a floating member may be outdated
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:159 */
 function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
   const { state } = x
   state.bid = x.wrote(17, stored)
@@ -364,14 +350,12 @@ function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore):
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:164 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
   state.bid = x.wrote(19, next)
   applyBid(x)
 }
 
-/** spec/ticket/candidacy.mu:168 */
 function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
   const { state } = x
   state.attributes = x.wrote(
@@ -383,7 +367,6 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:180 */
 function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: PartitionIs): void {
   const { state } = x
   if (x.asked(21, leftActive)) {
@@ -399,16 +382,12 @@ function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: Partiti
   checkEligibility(x, false)
 }
 
-/** spec/ticket/candidacy.mu:191 */
 function onReport(x: CandidacyWork): void {
   const { state } = x
   observe(x, null, state.unavailable)
 }
 
-/**
- * A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
- * (spec/ticket/candidacy.mu:212)
- */
+/** A site without a cluster must not win an election, whether it bids or not: the service would run nowhere. */
 function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   const { config, state } = x
   state.surveying = x.wrote(
@@ -422,22 +401,18 @@ function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   }
 }
 
-/**
- * The renewal does not wait for the handler. An owner whose handler fails or hangs releases the ticket cleanly.
- * (spec/ticket/candidacy.mu:231)
- */
+/** The renewal does not wait for the handler. An owner whose handler fails or hangs releases the ticket cleanly. */
 function onRenewing(x: CandidacyWork): void {
   runHandler(x)
 }
 
-/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:233) */
+/** A site that could not take the ticket must not ask for a fail-back. */
 function onProbe(x: CandidacyWork): void {
   if (x.asked(27, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:243 */
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
   if (!x.asked(28, which === state.run && has(state.armed, deadline))) return x.refuse(28) // it was killed
@@ -445,18 +420,15 @@ function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEn
   recordHandlerResult(x, now)
 }
 
-/** spec/ticket/candidacy.mu:248 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
   recordHandlerResult(x, false)
 }
 
-/** spec/ticket/candidacy.mu:260 */
 function onRecent(x: CandidacyWork): void {
   x.ignore('the timer only measures time')
 }
 
-/** spec/ticket/candidacy.mu:143 */
 function publish(x: CandidacyWork): void {
   const { state } = x
   x.emit(Standing$({
@@ -471,7 +443,6 @@ function publish(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:175 */
 function applyBid(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
@@ -479,7 +450,6 @@ function applyBid(x: CandidacyWork): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:192 */
 function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   const { config, state } = x
   const before2 = state.principal
@@ -498,7 +468,6 @@ function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:216 */
 function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
   if (x.asked(8, obstacle(x, byOperator) !== null || !config.handler)) {
@@ -511,7 +480,6 @@ function checkEligibility(x: CandidacyWork, byOperator: boolean): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:226 */
 function answer(x: CandidacyWork): void {
   const { state } = x
   x.emit(Consulted$({
@@ -521,7 +489,6 @@ function answer(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:237 */
 function runHandler(x: CandidacyWork): void {
   const { config, state } = x
   // there is no handler, or it is already running
@@ -531,7 +498,6 @@ function runHandler(x: CandidacyWork): void {
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
 
-/** spec/ticket/candidacy.mu:252 */
 function recordHandlerResult(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
   state.passed = x.wrote(13, now)
@@ -544,23 +510,21 @@ function recordHandlerResult(x: CandidacyWork, now: boolean): void {
   state.waiting = x.wrote(15, false)
 }
 
-/** spec/ticket/candidacy.mu:105 */
 function bidValue({ state }: CandidacyReading): number {
   return (state.bid ?? Bid$({ value: 0, failback: false })).value
 }
 
-/** spec/ticket/candidacy.mu:106 */
 function isWithdrawn(x: CandidacyReading): boolean {
   const { state } = x
   return state.bid !== null && bidValue(x) === 0
 }
 
-/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:108) */
+/** Whether the site is surveyed all the time, and not only before elections. */
 function isWatched({ config, state }: CandidacyReading): boolean {
   return state.bid !== null || config.floating
 }
 
-/** Whether the site has quorum, or is not expected to report it. (spec/ticket/candidacy.mu:110) */
+/** Whether the site has quorum, or is not expected to report it. */
 function isServing(x: CandidacyReading): boolean {
   const { config, state } = x
   const p = state.partition
@@ -568,7 +532,6 @@ function isServing(x: CandidacyReading): boolean {
   return !config.watches || !isWatched(x)
 }
 
-/** spec/ticket/candidacy.mu:114 */
 function isAvailable(x: CandidacyReading): boolean {
   const { config, state } = x
   const p = state.partition
@@ -576,7 +539,7 @@ function isAvailable(x: CandidacyReading): boolean {
   return isServing(x) && !(config.watches && state.unavailable)
 }
 
-/** The reason, other than the handler, why this site may not own the ticket. (spec/ticket/candidacy.mu:120) */
+/** The reason, other than the handler, why this site may not own the ticket. */
 function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   const { config, state } = x
   const name2 = unmet(config.prerequisites, state.attributes, byOperator)
@@ -599,7 +562,6 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   return unmatched('120:46')
 }
 
-/** spec/ticket/candidacy.mu:128 */
 function offer(x: CandidacyReading): Offer | null {
   const { config, state } = x
   const b = state.bid
@@ -688,7 +650,6 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
   draft: (before, write) => produce<CandidacyState, Open<CandidacyState>>(before, write),
 }
 
-/** spec/ticket/candidacy.mu:60 */
 export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   hears: Restore | SetBid | SetAttribute | PartitionIs | Consult | Renewing | HandlerEnded,
   emits: Standing | Consulted | RunHandler | SurveyCluster | KillHandler,
@@ -697,7 +658,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: 'ecfb7814a9056d31bbef37202010dbdd2b50e1961d52c952c1e0b93d1d5473ce',
+  hash: $hashes['ticket/candidacy.Candidacy'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -18,6 +18,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type DrainTicket,
   DrainTicketShape,
@@ -45,12 +46,11 @@ import {
 const file = 'spec/ticket/cib-writer.mu'
 const { delay, unmatched } = partialOps(file)
 
-/** spec/ticket/cib-writer.mu:13 */
 export type TicketEntry = 'Granted' | 'Standby' | 'Revoked'
 
 /**
  * The record that a Muster node writes about one ticket when it shuts down cleanly; `cluster/departure` computes it. `rebooted`: the
- * machine has booted since then. (spec/ticket/cib-writer.mu:17)
+ * machine has booted since then.
  */
 export type Shutdown = Rec & {
   readonly activeHere: boolean
@@ -59,7 +59,6 @@ export type Shutdown = Rec & {
   readonly rebooted: boolean
 }
 
-/** spec/ticket/cib-writer.mu:19 */
 export type WriteOutcome =
   | Rec & { readonly kind: 'WriteFailed' }
   | Rec & { readonly kind: 'NoSocket'; readonly shutdown: Shutdown | null }
@@ -67,21 +66,18 @@ export type WriteOutcome =
   | Rec & { readonly kind: 'PacemakerWrote'; readonly dcState: string | null; readonly stopped: boolean }
   | Rec & { readonly kind: 'CommandWrote' }
 
-/** Why the node beside this member has no socket. (spec/ticket/cib-writer.mu:31) */
+/** Why the node beside this member has no socket. */
 export type NodeAbsence = 'ExitedUncleanly' | 'LeftActive' | 'LeftOthers' | 'SiteDown' | 'NeverReached'
 
 /**
  * To the host at the start: look for a grant in the CIB, and report it with `GrantFound`. Then `CibRead` follows.
- * (spec/ticket/cib-writer.mu:44)
  */
 export type ReadCib = Rec & { readonly kind: 'ReadCib' }
 
-/** spec/ticket/cib-writer.mu:45 */
 export type CibRead = Rec & { readonly kind: 'CibRead' }
 
 /**
  * To the host. `repeated`: the lease is that of the previous call. `observe`: find out whether the resources have stopped.
- * (spec/ticket/cib-writer.mu:47)
  */
 export type WriteCib = Rec & {
   readonly kind: 'WriteCib'
@@ -93,13 +89,9 @@ export type WriteCib = Rec & {
   readonly observe: boolean
 }
 
-/** spec/ticket/cib-writer.mu:48 */
 export type CibWritten = Rec & { readonly kind: 'CibWritten'; readonly outcome: WriteOutcome }
 
-/**
- * `validFor` is used only for a revocation, where it describes the lease of another site.
- * (spec/ticket/cib-writer.mu:56)
- */
+/** `validFor` is used only for a revocation, where it describes the lease of another site. */
 export type WriteRequest = Rec & {
   readonly entry: TicketEntry
   readonly owner: NodeId | null
@@ -207,7 +199,7 @@ export const saveTimeout: number = 500
 
 /**
  * A grant is written only when the member has saved its state, so that its successor knows of it. The write fails after `saveTimeout`,
- * because a revocation may be next, and that never waits for a disk. (spec/ticket/cib-writer.mu:52)
+ * because a revocation may be next, and that never waits for a disk.
  */
 export function needsSave(entry: TicketEntry): boolean {
   return entry === 'Granted'
@@ -215,13 +207,11 @@ export function needsSave(entry: TicketEntry): boolean {
 
 /**
  * Pacemaker's CIB need not show a start that is in flight, so its status counts only while the DC is idle. A file has no controller.
- * (spec/ticket/cib-writer.mu:59)
  */
 export function statusIsComplete(dcState: string | null): boolean {
   return (dcState ?? 'S_IDLE') === 'S_IDLE'
 }
 
-/** spec/ticket/cib-writer.mu:61 */
 export function absenceBy(shutdown: Shutdown | null, reached: boolean): NodeAbsence {
   if (shutdown === null) {
     return reached ? 'ExitedUncleanly' : 'NeverReached'
@@ -237,7 +227,6 @@ export function absenceBy(shutdown: Shutdown | null, reached: boolean): NodeAbse
   return unmatched('61:65')
 }
 
-/** spec/ticket/cib-writer.mu:67 */
 export function statusWithoutNode(absence: NodeAbsence): SiteStatus | null {
   if (absence === 'ExitedUncleanly') return null
   if (absence === 'LeftActive') return 'LeftRunning'
@@ -331,7 +320,6 @@ function react(name: string): Reaction<TicketWriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/cib-writer.mu:108 */
 function onStart(x: TicketWriterWork): void {
   const { config, state } = x
   if (!x.asked(22, config.enabled && config.reads)) return x.refuse(22) // no grant can be found
@@ -339,14 +327,12 @@ function onStart(x: TicketWriterWork): void {
   x.emit(ReadCib$({ kind: 'ReadCib' }))
 }
 
-/** spec/ticket/cib-writer.mu:113 */
 function onCibRead(x: TicketWriterWork): void {
   const { state } = x
   state.reading = x.wrote(24, false)
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:118 */
 function onWriteTicket(x: TicketWriterWork, { granted, owner, term, validFor, awaited }: WriteTicket): void {
   const { state } = x
   if (x.asked(25, granted)) {
@@ -355,23 +341,19 @@ function onWriteTicket(x: TicketWriterWork, { granted, owner, term, validFor, aw
   request(x, granted ? 'Granted' : 'Revoked', owner, term, validFor, awaited)
 }
 
-/** spec/ticket/cib-writer.mu:123 */
 function onDrainTicket(x: TicketWriterWork, { term, validFor }: DrainTicket): void {
   const { self } = x
   request(x, 'Standby', self, term, validFor, true)
 }
 
-/** spec/ticket/cib-writer.mu:144 */
 function onRepeat(x: TicketWriterWork): void {
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:145 */
 function onLease(x: TicketWriterWork): void {
   x.ignore('the timer only measures time')
 }
 
-/** spec/ticket/cib-writer.mu:147 */
 function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
   const { config, state } = x
   if (!x.asked(27, state.calling !== null)) return x.refuse(27) // no call is in progress
@@ -401,12 +383,10 @@ function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
   }
 }
 
-/** spec/ticket/cib-writer.mu:209 */
 function onUnavailable(x: TicketWriterWork): void {
   x.emit(SiteUnavailable$({ kind: 'SiteUnavailable' }))
 }
 
-/** spec/ticket/cib-writer.mu:125 */
 function request(
   x: TicketWriterWork,
   entry: TicketEntry,
@@ -430,7 +410,6 @@ function request(
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:133 */
 function call(x: TicketWriterWork): void {
   const { config, state } = x
   if (!x.asked(4, state.calling === null && !state.reading)) return // one call at a time
@@ -455,7 +434,6 @@ function call(x: TicketWriterWork): void {
   } else {}
 }
 
-/** spec/ticket/cib-writer.mu:175 */
 function completeWrite(
   x: TicketWriterWork,
   entry: TicketEntry,
@@ -498,7 +476,6 @@ function completeWrite(
   }
 }
 
-/** spec/ticket/cib-writer.mu:193 */
 function report(x: TicketWriterWork, due: boolean, status: SiteStatus | null): void {
   if (!x.asked(17, status !== null)) return // no report is due, or the resources may be active
   if (status !== null) {
@@ -507,7 +484,6 @@ function report(x: TicketWriterWork, due: boolean, status: SiteStatus | null): v
   } else {}
 }
 
-/** spec/ticket/cib-writer.mu:198 */
 function noteAbsence(x: TicketWriterWork, outcome: WriteOutcome): void {
   const { config, state } = x
   state.absence = x.wrote(19, outcome.kind === 'NoSocket' ? absenceBy(outcome.shutdown, state.reached) : null)
@@ -590,7 +566,6 @@ const rules: Rules<TicketWriterConfig, TicketWriterState> = {
   draft: (before, write) => produce<TicketWriterState, Open<TicketWriterState>>(before, write),
 }
 
-/** spec/ticket/cib-writer.mu:74 */
 export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   hears: CibRead | WriteTicket | DrainTicket | CibWritten,
   emits: WriteCib | SiteReported | ReadCib | SiteUnavailable,
@@ -599,7 +574,7 @@ export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   kind: 'machine',
   name: 'TicketWriter',
   module: 'ticket/cib-writer',
-  hash: 'fd4728223a425ea4248b14b2256ee43e45338c32461ce2aa1fb13aed7fa8ee6c',
+  hash: $hashes['ticket/cib-writer.TicketWriter'],
   config: settings.fields,
   phases: [],
   state: rules.state,

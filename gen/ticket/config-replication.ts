@@ -18,6 +18,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 
 /**
  * Decides which site may overwrite another site's copy of the resources that depend on a ticket.
@@ -39,16 +40,13 @@ const { int } = partialOps(file)
 
 /**
  * A member that loses its state folder becomes another author, so that its new edits do not pass for known ones.
- * (spec/ticket/config-replication.mu:19)
  */
 export type Author = Rec & { readonly site: NodeId; readonly folder: string }
 
-/** spec/ticket/config-replication.mu:22 */
 export type Verdict = 'Proceed' | 'InSync' | 'Conflict' | 'NotOwner' | 'NotAccepted' | 'NothingDepends'
 
 /**
  * The CIB's record of its copy, reported each time that the CIB is read. Another member process of this site may have written it.
- * (spec/ticket/config-replication.mu:33)
  */
 export type Recall = Rec & {
   readonly kind: 'Recall'
@@ -58,7 +56,6 @@ export type Recall = Rec & {
 
 /**
  * `owner` is the ticket's, as far as this member knows. `commanded`: an operator asked. `local` has just been read from the CIB.
- * (spec/ticket/config-replication.mu:35)
  */
 export type Publish = Rec & {
   readonly kind: 'Publish'
@@ -67,7 +64,6 @@ export type Publish = Rec & {
   readonly local: number
 }
 
-/** spec/ticket/config-replication.mu:36 */
 export type Admit = Rec & {
   readonly kind: 'Admit'
   readonly sender: NodeId
@@ -75,7 +71,6 @@ export type Admit = Rec & {
   readonly accepts: boolean
 }
 
-/** spec/ticket/config-replication.mu:37 */
 export type Compare = Rec & {
   readonly kind: 'Compare'
   readonly version: SortedMap<Author, number>
@@ -83,20 +78,14 @@ export type Compare = Rec & {
   readonly local: number
 }
 
-/**
- * The offer and its record are in the CIB, which had not changed since it was read for `Compare`.
- * (spec/ticket/config-replication.mu:39)
- */
+/** The offer and its record are in the CIB, which had not changed since it was read for `Compare`. */
 export type Stored = Rec & {
   readonly kind: 'Stored'
   readonly version: SortedMap<Author, number>
   readonly offered: number
 }
 
-/**
- * A receiver's answer. `force`: the operator discards that site's edits.
- * (spec/ticket/config-replication.mu:41)
- */
+/** A receiver's answer. `force`: the operator discards that site's edits. */
 export type Acknowledged = Rec & {
   readonly kind: 'Acknowledged'
   readonly verdict: Verdict
@@ -104,10 +93,7 @@ export type Acknowledged = Rec & {
   readonly force: boolean
 }
 
-/**
- * The result of each signal above but `Recall`, with this site's version.
- * (spec/ticket/config-replication.mu:43)
- */
+/** The result of each signal above but `Recall`, with this site's version. */
 export type Decided = Rec & {
   readonly kind: 'Decided'
   readonly verdict: Verdict
@@ -213,12 +199,10 @@ const Decided$ = maker<Decided>('kind', 'verdict', 'version')
 
 export const nothing: number = 0
 
-/** spec/ticket/config-replication.mu:45 */
 export function includes_(later: SortedMap<Author, number>, earlier: SortedMap<Author, number>): boolean {
   return pairs(earlier).every(([author, count]) => (get(later, author) ?? 0) >= count)
 }
 
-/** spec/ticket/config-replication.mu:47 */
 export function merged(a: SortedMap<Author, number>, b: SortedMap<Author, number>): SortedMap<Author, number> {
   return mapOf<Author, number>(
     union(keysOf(a), keysOf(b)).items.map(
@@ -277,7 +261,6 @@ function react(name: string): Reaction<ConfigReplicaWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/config-replication.mu:62 */
 function onStart(x: ConfigReplicaWork): void {
   const { config, state } = x
   if (x.asked(3, state.folder === '')) {
@@ -285,10 +268,7 @@ function onStart(x: ConfigReplicaWork): void {
   }
 }
 
-/**
- * An older record, as in a restored backup, is ignored: the restored copy then counts as an edit.
- * (spec/ticket/config-replication.mu:67)
- */
+/** An older record, as in a restored backup, is ignored: the restored copy then counts as an edit. */
 function onRecall(x: ConfigReplicaWork, { version, recorded }: Recall): void {
   const { state } = x
   if (!x.asked(5, !includes_(state.known, version))) return x.refuse(5) // it is known
@@ -296,10 +276,7 @@ function onRecall(x: ConfigReplicaWork, { version, recorded }: Recall): void {
   state.digest = x.wrote(7, recorded)
 }
 
-/**
- * Before the first grant there is no owner, and the operator chooses the source.
- * (spec/ticket/config-replication.mu:74)
- */
+/** Before the first grant there is no owner, and the operator chooses the source. */
 function onPublish(x: ConfigReplicaWork, { owner, commanded, local }: Publish): void {
   const { self } = x
   observe(x, local)
@@ -312,7 +289,6 @@ function onPublish(x: ConfigReplicaWork, { owner, commanded, local }: Publish): 
   }
 }
 
-/** spec/ticket/config-replication.mu:86 */
 function onAdmit(x: ConfigReplicaWork, { sender, owner, accepts }: Admit): void {
   const { config } = x
   if (x.asked(10, !accepts)) {
@@ -324,7 +300,6 @@ function onAdmit(x: ConfigReplicaWork, { sender, owner, accepts }: Admit): void 
   }
 }
 
-/** spec/ticket/config-replication.mu:96 */
 function onCompare(x: ConfigReplicaWork, { version, offered, local }: Compare): void {
   const { state } = x
   observe(x, local)
@@ -338,7 +313,6 @@ function onCompare(x: ConfigReplicaWork, { version, offered, local }: Compare): 
   }
 }
 
-/** spec/ticket/config-replication.mu:108 */
 function onStored(x: ConfigReplicaWork, { version, offered }: Stored): void {
   const { state } = x
   state.known = x.wrote(15, merged(version, state.known))
@@ -348,7 +322,6 @@ function onStored(x: ConfigReplicaWork, { version, offered }: Stored): void {
 
 /**
  * Forcing discards exactly the edits that the receiver reported, and none that it makes before the next offer arrives.
- * (spec/ticket/config-replication.mu:115)
  */
 function onAcknowledged(x: ConfigReplicaWork, { verdict, version, force }: Acknowledged): void {
   const { state } = x
@@ -364,7 +337,6 @@ function onAcknowledged(x: ConfigReplicaWork, { verdict, version, force }: Ackno
   }
 }
 
-/** spec/ticket/config-replication.mu:126 */
 function observe(x: ConfigReplicaWork, local: number): void {
   const { state } = x
   if (!x.asked(0, local !== state.digest)) return // nothing was edited
@@ -372,14 +344,12 @@ function observe(x: ConfigReplicaWork, local: number): void {
   countEdit(x)
 }
 
-/** spec/ticket/config-replication.mu:132 */
 function countEdit(x: ConfigReplicaWork): void {
   const { self, state } = x
   const author = Author$({ site: self, folder: state.folder })
   state.known = x.wrote(2, put(state.known, author, int((get(state.known, author) ?? 0) + 1, '134:22')))
 }
 
-/** spec/ticket/config-replication.mu:137 */
 function decide(x: ConfigReplicaWork, verdict: Verdict): void {
   const { state } = x
   x.emit(Decided$({ kind: 'Decided', verdict, version: state.known }))
@@ -431,7 +401,6 @@ const rules: Rules<ConfigReplicaConfig, ConfigReplicaState> = {
   draft: (before, write) => produce<ConfigReplicaState, Open<ConfigReplicaState>>(before, write),
 }
 
-/** spec/ticket/config-replication.mu:50 */
 export const ConfigReplica: Machine<ConfigReplicaConfig, ConfigReplicaState, {
   hears: Recall | Publish | Admit | Compare | Stored | Acknowledged,
   emits: Decided,
@@ -440,7 +409,7 @@ export const ConfigReplica: Machine<ConfigReplicaConfig, ConfigReplicaState, {
   kind: 'machine',
   name: 'ConfigReplica',
   module: 'ticket/config-replication',
-  hash: '6200ec665b1aa40852f562c00d1ca6e5e2a45d1dd36035de6742d2b7c481ae8f',
+  hash: $hashes['ticket/config-replication.ConfigReplica'],
   config: settings.fields,
   phases: [],
   state: rules.state,

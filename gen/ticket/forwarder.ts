@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Answered,
   AnsweredShape,
@@ -52,7 +53,6 @@ const { delay, int, min, unmatched, valueAt } = partialOps(file)
 
 /**
  * A command that has not completed. `owners` are the sites that may own the ticket, and `timeouts` counts the unanswered requests.
- * (spec/ticket/forwarder.mu:10)
  */
 export type Errand = Rec & { readonly owners: SortedSet<NodeId>; readonly term: number; readonly silences: number }
 
@@ -123,12 +123,10 @@ function react(name: string): Reaction<ForwarderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/forwarder.mu:25 */
 function onDelegate(x: ForwarderWork, { command, owners, term }: Delegate): void {
   sendForward(x, command, Errand$({ owners, term, silences: 0 }))
 }
 
-/** spec/ticket/forwarder.mu:34 */
 function onPoll(x: ForwarderWork, { command }: Poll): void {
   const { config, state } = x
   const pending = valueAt(state.errands, command, '35:19')
@@ -143,7 +141,6 @@ function onPoll(x: ForwarderWork, { command }: Poll): void {
   }
 }
 
-/** spec/ticket/forwarder.mu:44 */
 function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: NodeId): void {
   const { config, state } = x
   // no such command is outstanding
@@ -198,7 +195,6 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
   }
 }
 
-/** spec/ticket/forwarder.mu:28 */
 function sendForward(x: ForwarderWork, command: Command, pending: Errand): void {
   const { config, state } = x
   state.errands = x.wrote(0, put(state.errands, command, pending))
@@ -206,7 +202,6 @@ function sendForward(x: ForwarderWork, command: Command, pending: Errand): void 
   x.arm(poll(command), config.timeout)
 }
 
-/** spec/ticket/forwarder.mu:69 */
 function finish(x: ForwarderWork, command: Command): void {
   const { state } = x
   state.errands = x.wrote(1, dropKeys(state.errands, setOf<Command>([command])))
@@ -247,7 +242,6 @@ const rules: Rules<ForwarderConfig, ForwarderState> = {
   draft: (before, write) => produce<ForwarderState, Open<ForwarderState>>(before, write),
 }
 
-/** spec/ticket/forwarder.mu:12 */
 export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   hears: Delegate,
   emits: Answered | Declined | RevokeCompleted | HandedOver,
@@ -256,7 +250,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   kind: 'machine',
   name: 'Forwarder',
   module: 'ticket/forwarder',
-  hash: '969daa15e911ffb17b931b82e37840f0b60a7103e3efdd693c31ca33464f1bf5',
+  hash: $hashes['ticket/forwarder.Forwarder'],
   config: settings.fields,
   phases: [],
   state: rules.state,

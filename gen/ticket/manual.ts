@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Ack,
   AckShape,
@@ -92,7 +93,7 @@ import {
 const file = 'spec/ticket/manual.mu'
 const { delay, int, min } = partialOps(file)
 
-/** This member knows of more than one site that claims the ticket. (spec/ticket/manual.mu:16) */
+/** This member knows of more than one site that claims the ticket. */
 export type SeveralOwners = Rec & { readonly kind: 'SeveralOwners'; readonly owners: SortedSet<NodeId> }
 
 export const SeveralOwnersShape: RecordShape = {
@@ -233,7 +234,6 @@ function react(name: string): Reaction<ManualTicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/manual.mu:61 */
 function onStart(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (x.asked(17, config.floating)) {
@@ -249,7 +249,7 @@ function onStart(x: ManualTicketWork): void {
   }
 }
 
-/** The ticket was already granted in the site's CIB when the member started. (spec/ticket/manual.mu:71) */
+/** The ticket was already granted in the site's CIB when the member started. */
 function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   const { state } = x
   if (!x.asked(22, !granted(x))) return x.refuse(22) // it knows
@@ -257,7 +257,6 @@ function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:76 */
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
   const { state } = x
   if (!x.asked(24, validFor > 0)) return x.refuse(24) // the site does not have the grant
@@ -265,18 +264,15 @@ function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resu
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:81 */
 function onShutDown(x: ManualTicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket/manual.mu:107 */
 function onRenew(x: ManualTicketWork): void {
   x.emit(Renewing$({ kind: 'Renewing' }))
   sendHeartbeat(x)
 }
 
-/** spec/ticket/manual.mu:117 */
 function onAgain(x: ManualTicketWork): void {
   const { config, state } = x
   state.retry = x.wrote(26, int(state.retry + 1, '118:14'))
@@ -285,7 +281,6 @@ function onAgain(x: ManualTicketWork): void {
   }
 }
 
-/** spec/ticket/manual.mu:129 */
 function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   const { state } = x
   if (!x.asked(28, state.asked === request)) return x.refuse(28) // no such acknowledgement is awaited
@@ -295,7 +290,6 @@ function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   }
 }
 
-/** spec/ticket/manual.mu:134 */
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
   if (!x.asked(31, granted(x) && owner === peer)) return x.refuse(31) // the rejection names no second owner
@@ -303,7 +297,6 @@ function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: Node
   state.acked = x.wrote(32, union(state.acked, setOf<NodeId>([peer])))
 }
 
-/** spec/ticket/manual.mu:142 */
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -320,7 +313,6 @@ function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   )
 }
 
-/** spec/ticket/manual.mu:143 */
 function onSilence(x: ManualTicketWork): void {
   const { config, self, state } = x
   // no other site is believed to own the ticket
@@ -329,7 +321,7 @@ function onSilence(x: ManualTicketWork): void {
   x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '55:19'), '146:5'))
 }
 
-/** A member believes only a site's report about itself. (spec/ticket/manual.mu:149) */
+/** A member believes only a site's report about itself. */
 function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
   const { state } = x
   if (x.asked(34, owner === peer)) {
@@ -339,7 +331,6 @@ function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex
   }
 }
 
-/** spec/ticket/manual.mu:160 */
 function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
   const { self, state } = x
   follow(x, peer, theirs)
@@ -353,7 +344,6 @@ function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: Nod
   }
 }
 
-/** spec/ticket/manual.mu:168 */
 function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): void {
   follow(x, peer, theirs)
   x.send(
@@ -362,7 +352,6 @@ function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): 
   )
 }
 
-/** spec/ticket/manual.mu:172 */
 function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
   const { state } = x
   const known = has(state.owners, peer)
@@ -378,7 +367,6 @@ function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): 
   }
 }
 
-/** spec/ticket/manual.mu:181 */
 function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
   if (x.asked(40, !has(config.sites, self))) {
@@ -395,7 +383,6 @@ function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket/manual.mu:195 */
 function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   const { state } = x
   if (!x.asked(45, state.consulting)) return x.refuse(45) // no grant waits
@@ -410,7 +397,7 @@ function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
 
 /**
  * Like boothd, an owner whose before-acquire-handler fails gives the ticket up. It does so whenever the site is no longer
- * `willing`. (spec/ticket/manual.mu:209)
+ * `willing`.
  */
 function onStanding(x: ManualTicketWork, { willing, principal: actsForSite }: Standing): void {
   const { state } = x
@@ -424,7 +411,6 @@ function onStanding(x: ManualTicketWork, { willing, principal: actsForSite }: St
   }
 }
 
-/** spec/ticket/manual.mu:216 */
 function onRevokeTicket(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(51, granted(x))) {
@@ -444,7 +430,6 @@ function onRevokeTicket(x: ManualTicketWork): void {
   }
 }
 
-/** spec/ticket/manual.mu:226 */
 function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
   const { state } = x
   if (!x.asked(54, command === 'ToRevoke')) return x.refuse(54) // a manual ticket is not handed over
@@ -457,7 +442,6 @@ function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): voi
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
 }
 
-/** spec/ticket/manual.mu:240 */
 function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
   // no revoke waits, or no stop is known
@@ -465,14 +449,12 @@ function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   completeRevoke(x)
 }
 
-/** spec/ticket/manual.mu:83 */
 function acquire(x: ManualTicketWork): void {
   const { self } = x
   recordOwner(x, self)
   serve(x)
 }
 
-/** spec/ticket/manual.mu:87 */
 function serve(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(0, state.revoking)) {
@@ -483,7 +465,6 @@ function serve(x: ManualTicketWork): void {
   sendHeartbeat(x)
 }
 
-/** spec/ticket/manual.mu:91 */
 function writeGrant(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (!x.asked(1, has(config.sites, self))) return // an arbitrator has no CIB
@@ -497,7 +478,6 @@ function writeGrant(x: ManualTicketWork): void {
   }))
 }
 
-/** spec/ticket/manual.mu:95 */
 function recordOwner(x: ManualTicketWork, owner: NodeId): void {
   const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
@@ -509,14 +489,12 @@ function recordOwner(x: ManualTicketWork, owner: NodeId): void {
   }
 }
 
-/** spec/ticket/manual.mu:103 */
 function sendHeartbeat(x: ManualTicketWork): void {
   const { config } = x
   x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '104:5'))
   beginRequest(x, 'OfHeartbeat')
 }
 
-/** spec/ticket/manual.mu:111 */
 function beginRequest(x: ManualTicketWork, request: Request): void {
   const { state } = x
   state.asked = x.wrote(5, request)
@@ -525,7 +503,6 @@ function beginRequest(x: ManualTicketWork, request: Request): void {
   sendRequest(x)
 }
 
-/** spec/ticket/manual.mu:121 */
 function sendRequest(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(8, state.asked === 'OfRevoke')) {
@@ -542,7 +519,6 @@ function sendRequest(x: ManualTicketWork): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket/manual.mu:152 */
 function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   const { self, state } = x
   const known = has(state.owners, owner)
@@ -556,7 +532,6 @@ function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/manual.mu:232 */
 function revoke(x: ManualTicketWork): void {
   const { state } = x
   if (!x.asked(12, !state.revoking)) return // a revoke is in progress
@@ -564,7 +539,6 @@ function revoke(x: ManualTicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/manual.mu:237 */
 function drain(x: ManualTicketWork): void {
   const { config, state } = x
   if (x.asked(14, config.reports)) {
@@ -574,7 +548,6 @@ function drain(x: ManualTicketWork): void {
   }
 }
 
-/** spec/ticket/manual.mu:244 */
 function completeRevoke(x: ManualTicketWork): void {
   const { self, state } = x
   state.revoking = x.wrote(15, false)
@@ -585,17 +558,14 @@ function completeRevoke(x: ManualTicketWork): void {
   x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
 }
 
-/** spec/ticket/manual.mu:57 */
 function others({ config, self }: ManualTicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket/manual.mu:58 */
 function granted({ self, state }: ManualTicketReading): boolean {
   return has(state.owners, self)
 }
 
-/** spec/ticket/manual.mu:59 */
 function leader(x: ManualTicketReading): NodeId | null {
   const { self, state } = x
   return granted(x) ? self : first(toList(state.owners))
@@ -710,7 +680,6 @@ const rules: Rules<ManualTicketConfig, ManualTicketState> = {
   draft: (before, write) => produce<ManualTicketState, Open<ManualTicketState>>(before, write),
 }
 
-/** spec/ticket/manual.mu:18 */
 export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   hears: GrantFound | Resume | ShutDown | GrantTicket | Consulted | Standing | RevokeTicket | SiteReported,
   emits: WriteTicket
@@ -728,7 +697,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   kind: 'machine',
   name: 'ManualTicket',
   module: 'ticket/manual',
-  hash: 'b35b5043d6bee36c26a10300c13d684536020afc79df8ba2d40625aa665ef43b',
+  hash: $hashes['ticket/manual.ManualTicket'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -14,30 +14,23 @@ import { type Offer, OfferShape } from '../ticket/bids.ts'
 
 /**
  * The reason for an election: an operator's grant, the expiry of a lease, a former owner's own attempt, or the owner's release.
- * (spec/ticket/messages.mu:9)
  */
 export type Reason = 'Admin' | 'TicketLost' | 'Reacquire' | 'StepDown'
 
-/** The kind of message that an `Ack` acknowledges. (spec/ticket/messages.mu:11) */
+/** The kind of message that an `Ack` acknowledges. */
 export type Request = 'OfHeartbeat' | 'OfUpdate' | 'OfRevoke'
 
-/**
- * `TermStillValid`: a lease is still running. `YouOutdated`: the candidate has missed a revoke.
- * (spec/ticket/messages.mu:13)
- */
+/** `TermStillValid`: a lease is still running. `YouOutdated`: the candidate has missed a revoke. */
 export type Refusal = 'TermOutdated' | 'TermStillValid' | 'YouOutdated'
 
-/**
- * The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket.
- * (spec/ticket/messages.mu:15)
- */
+/** The protocol of a member: boothd's, or the registry's, in which no two sites own a ticket. */
 export type Keeping = 'Booth' | 'Registry'
 
 /**
  * The answer to an operator. `More`: the request is accepted, and a result follows. `Pending`: the election is won, but another site
  * may still own the ticket or be stopping its resources. `Overgrant`: the ticket is already granted. `Idle`: it is not granted.
  * `Redirect`: the operator must ask the owner. `NoSite`: this member is an arbitrator. `Revoking`: the revoke is stored, and completes
- * when the resources have stopped. (spec/ticket/messages.mu:20)
+ * when the resources have stopped.
  */
 export type Result =
   | Rec & { readonly kind: 'Success' }
@@ -53,14 +46,11 @@ export type Result =
  * A site's report on the resources of the ticket. `AllStopped`: the ticket is revoked in the CIB, and no dependent resource is active.
  * `Unobserved`: it is revoked, and the resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut
  * down, so no report will come, and the end of the lease stops the resources on other nodes. `LeftRunning`: that node was shut down
- * and left unmanaged resources active. (spec/ticket/messages.mu:25)
+ * and left unmanaged resources active.
  */
 export type SiteStatus = 'AllStopped' | 'Unobserved' | 'NodeShutDown' | 'LeftRunning'
 
-/**
- * Why an operator's request is refused. `NoTaker`: no other site answers and bids.
- * (spec/ticket/messages.mu:27)
- */
+/** Why an operator's request is refused. `NoTaker`: no other site answers and bids. */
 export type Obstacle =
   | Rec & { readonly kind: 'NoBid' }
   | Rec & { readonly kind: 'NoQuorum' }
@@ -68,22 +58,19 @@ export type Obstacle =
   | Rec & { readonly kind: 'PrerequisiteFailed'; readonly name: string }
   | Rec & { readonly kind: 'NoTaker' }
 
-/** An operator's command that only the owner can execute. (spec/ticket/messages.mu:29) */
+/** An operator's command that only the owner can execute. */
 export type Command = 'ToRevoke' | 'ToRelease'
 
-/**
- * The state of a forwarded command. `Unwanted`: no other site would take the released ticket.
- * (spec/ticket/messages.mu:31)
- */
+/** The state of a forwarded command. `Unwanted`: no other site would take the released ticket. */
 export type Progress = 'Accepted' | 'Completed' | 'NotOwner' | 'Unwanted'
 
-/** Asks a member for its view of the ticket. (spec/ticket/messages.mu:34) */
+/** Asks a member for its view of the ticket. */
 export type AskStatus = Rec & { readonly kind: 'AskStatus' }
 
 /**
  * The answer to `AskStatus`. `validFor` is the remainder of the owner's lease, as far as the sender knows. `vacant`: the ticket has
  * lost its owner, and is not revoked. `lastOwned` is the latest term known to have had an owner; it is sent only for a vacant ticket,
- * by a member with the setting `inquires`. (spec/ticket/messages.mu:38)
+ * by a member with the setting `inquires`.
  */
 export type MyIndex = Rec & {
   readonly kind: 'MyIndex'
@@ -95,10 +82,7 @@ export type MyIndex = Rec & {
   readonly incarnation: number
 }
 
-/**
- * `lastOwned` is the latest term known to have had an owner. Only members of a registry send it.
- * (spec/ticket/messages.mu:47)
- */
+/** `lastOwned` is the latest term known to have had an owner. Only members of a registry send it. */
 export type RequestVote = Rec & {
   readonly kind: 'RequestVote'
   readonly term: number
@@ -108,7 +92,6 @@ export type RequestVote = Rec & {
 
 /**
  * A vote for `leader`, with the voter's own offer. With `leader: None`, the owner announces that it has released the ticket.
- * (spec/ticket/messages.mu:49)
  */
 export type VoteFor = Rec & {
   readonly kind: 'VoteFor'
@@ -120,7 +103,6 @@ export type VoteFor = Rec & {
 
 /**
  * The owner asks for a lease. `round` numbers the heartbeat, and `Ack` repeats it. boothd has no such number, so it is 0 there.
- * (spec/ticket/messages.mu:51)
  */
 export type Heartbeat = Rec & {
   readonly kind: 'Heartbeat'
@@ -130,13 +112,10 @@ export type Heartbeat = Rec & {
   readonly incarnation: number
 }
 
-/** The owner announces the lease that a majority has acknowledged. (spec/ticket/messages.mu:53) */
+/** The owner announces the lease that a majority has acknowledged. */
 export type Update = Rec & { readonly kind: 'Update'; readonly term: number; readonly validFor: number }
 
-/**
- * `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
- * (spec/ticket/messages.mu:55)
- */
+/** `drained`: the resources of the sender's site have stopped. boothd does not wait for that. */
 export type Revoke = Rec & {
   readonly kind: 'Revoke'
   readonly term: number
@@ -146,7 +125,6 @@ export type Revoke = Rec & {
 
 /**
  * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
- * (spec/ticket/messages.mu:57)
  */
 export type Ack = Rec & {
   readonly kind: 'Ack'
@@ -158,7 +136,6 @@ export type Ack = Rec & {
   readonly offer: Offer | null
 }
 
-/** spec/ticket/messages.mu:58 */
 export type Rejected = Rec & {
   readonly kind: 'Rejected'
   readonly result: Refusal
@@ -167,49 +144,36 @@ export type Rejected = Rec & {
   readonly validFor: number
 }
 
-/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket/messages.mu:60) */
+/** An operator's command for the owner of this term. boothd does not know it. */
 export type Forward = Rec & { readonly kind: 'Forward'; readonly command: Command; readonly term: number }
 
-/** spec/ticket/messages.mu:61 */
 export type Forwarded = Rec & { readonly kind: 'Forwarded'; readonly command: Command; readonly progress: Progress }
 
-/**
- * An operator grants the ticket to this site. `immediate`: do not wait for an unreachable site that may own it.
- * (spec/ticket/messages.mu:64)
- */
+/** An operator grants the ticket to this site. `immediate`: do not wait for an unreachable site that may own it. */
 export type GrantTicket = Rec & { readonly kind: 'GrantTicket'; readonly immediate: boolean }
 
-/** spec/ticket/messages.mu:65 */
 export type RevokeTicket = Rec & { readonly kind: 'RevokeTicket' }
 
-/** Stop the resources, and let another site take over. (spec/ticket/messages.mu:67) */
+/** Stop the resources, and let another site take over. */
 export type ReleaseTicket = Rec & { readonly kind: 'ReleaseTicket' }
 
-/** spec/ticket/messages.mu:68 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly result: Result }
 
-/** spec/ticket/messages.mu:69 */
 export type Declined = Rec & { readonly kind: 'Declined'; readonly obstacle: Obstacle }
 
 /**
  * A revoke has completed. This signal and `HandedOver`, which ends a release, are also emitted at a member that forwarded the command.
- * (spec/ticket/messages.mu:71)
  */
 export type RevokeCompleted = Rec & { readonly kind: 'RevokeCompleted' }
 
-/** spec/ticket/messages.mu:72 */
 export type HandedOver = Rec & { readonly kind: 'HandedOver' }
 
-/** The member is asked to exit, and does so after `MayExit`. (spec/ticket/messages.mu:74) */
+/** The member is asked to exit, and does so after `MayExit`. */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** spec/ticket/messages.mu:75 */
 export type MayExit = Rec & { readonly kind: 'MayExit' }
 
-/**
- * Grants or revokes the ticket in the CIB of this site. `awaited`: `SiteReported` must follow this revocation.
- * (spec/ticket/messages.mu:77)
- */
+/** Grants or revokes the ticket in the CIB of this site. `awaited`: `SiteReported` must follow this revocation. */
 export type WriteTicket = Rec & {
   readonly kind: 'WriteTicket'
   readonly granted: boolean
@@ -219,31 +183,23 @@ export type WriteTicket = Rec & {
   readonly awaited: boolean
 }
 
-/**
- * To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
- * (spec/ticket/messages.mu:79)
- */
+/** To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped. */
 export type DrainTicket = Rec & { readonly kind: 'DrainTicket'; readonly term: number; readonly validFor: number }
 
-/** The answer to the latest revocation or `DrainTicket`. (spec/ticket/messages.mu:81) */
+/** The answer to the latest revocation or `DrainTicket`. */
 export type SiteReported = Rec & { readonly kind: 'SiteReported'; readonly status: SiteStatus }
 
-/**
- * Every node of the site has been shut down for the length of a lease, and no resource is active there.
- * (spec/ticket/messages.mu:83)
- */
+/** Every node of the site has been shut down for the length of a lease, and no resource is active there. */
 export type SiteUnavailable = Rec & { readonly kind: 'SiteUnavailable' }
 
 /**
  * At the member's start, the ticket is already granted in the CIB: by boothd, or by a member with another state folder.
- * (spec/ticket/messages.mu:85)
  */
 export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
 
 /**
  * Sent once to a floating member: the state that its predecessor left in the cluster. `validFor` is an upper bound on the remainder of
  * the grant there. `inUse`: the ticket had an owner, or was waiting for one; the other members may have forgotten that.
- * (spec/ticket/messages.mu:88)
  */
 export type Resume = Rec & {
   readonly kind: 'Resume'
@@ -254,13 +210,11 @@ export type Resume = Rec & {
   readonly inUse: boolean
 }
 
-/** spec/ticket/messages.mu:89 */
 export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; readonly voters: SortedSet<NodeId> }
 
 /**
  * From `Candidacy`: the site's offer and the value of its bid. An owner that is not `willing` releases the ticket. If the member is
  * not `principal`, another partition may act for this site. `obstacle` is shown to operators.
- * (spec/ticket/messages.mu:93)
  */
 export type Standing = Rec & {
   readonly kind: 'Standing'
@@ -271,15 +225,11 @@ export type Standing = Rec & {
   readonly obstacle: Obstacle | null
 }
 
-/**
- * Asks `Candidacy` whether this site may stand for election. `byOperator` is true for an operator's grant.
- * (spec/ticket/messages.mu:101)
- */
+/** Asks `Candidacy` whether this site may stand for election. `byOperator` is true for an operator's grant. */
 export type Consult = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
 
 /**
  * The answer of `Candidacy`. `available`: the cluster of this site answers and could run resources, regardless of other obstacles.
- * (spec/ticket/messages.mu:103)
  */
 export type Consulted = Rec & {
   readonly kind: 'Consulted'
@@ -287,13 +237,10 @@ export type Consulted = Rec & {
   readonly available: boolean
 }
 
-/**
- * The owner is renewing its lease, so `Candidacy` runs the `before-acquire-handler`.
- * (spec/ticket/messages.mu:105)
- */
+/** The owner is renewing its lease, so `Candidacy` runs the `before-acquire-handler`. */
 export type Renewing = Rec & { readonly kind: 'Renewing' }
 
-/** Asks `Forwarder` to deliver a command to the owner, which is one of `owners`. (spec/ticket/messages.mu:107) */
+/** Asks `Forwarder` to deliver a command to the owner, which is one of `owners`. */
 export type Delegate = Rec & {
   readonly kind: 'Delegate'
   readonly command: Command

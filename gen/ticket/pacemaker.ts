@@ -18,7 +18,6 @@ const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing
 
 /**
  * `ids` has the node id of each ring node in `cib.nodes`. A `CIB_file` belongs to no running cluster, so it needs no quorum.
- * (spec/ticket/pacemaker.mu:9)
  */
 export function partitionIn(cib: Cib, ids: SortedMap<number, NodeId>, inFile: boolean): Partition {
   return Partition$({
@@ -33,7 +32,6 @@ export function partitionIn(cib: Cib, ids: SortedMap<number, NodeId>, inFile: bo
   })
 }
 
-/** spec/ticket/pacemaker.mu:19 */
 export function isMember(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.member > 0
@@ -42,17 +40,14 @@ export function isMember(node: NodeEntry): boolean {
 
 /**
  * Whether all resources that depend on the ticket are known to be inactive. A resource may be active on a node that is unclean, or
- * that is offline for a partition without quorum. (spec/ticket/pacemaker.mu:26)
+ * that is offline for a partition without quorum.
  */
 export function dependentsStopped(work: Work_, ticket: string): boolean {
   const unseen = work.hosts.items.some(host => host.unclean || !work.options.quorate && !host.online)
   return !work.tickets.items.some(t => t.ticket === ticket && (unseen || hasRole(work, t.resource, t.role)))
 }
 
-/**
- * After a failed demote the role is unknown, so a failed resource counts as promoted.
- * (spec/ticket/pacemaker.mu:32)
- */
+/** After a failed demote the role is unknown, so a failed resource counts as promoted. */
 export function hasRole(work: Work_, r: number, role: number): boolean {
   return nested(
     () => {

@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type Bid, BidShape } from '../ticket/bids.ts'
 import {
   type Partition,
@@ -45,15 +46,11 @@ import {
 
 const file = 'spec/ticket/site-status.mu'
 
-/**
- * A grant in the cluster. A Muster node times its lease itself, and does not report the remainder.
- * (spec/ticket/site-status.mu:11)
- */
+/** A grant in the cluster. A Muster node times its lease itself, and does not report the remainder. */
 export type ClusterGrant = Rec & { readonly remaining: number | null }
 
 /**
  * A node has quorum before it is `synchronized` with the other members. Until then, a grant may be missing or outdated.
- * (spec/ticket/site-status.mu:13)
  */
 export type ClusterSurvey = Rec & {
   readonly partition: Partition
@@ -64,7 +61,6 @@ export type ClusterSurvey = Rec & {
 /**
  * The state that a floating member stores in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest
  * term with an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
- * (spec/ticket/site-status.mu:17)
  */
 export type StoredSettings = Rec & {
   readonly bid: Bid | null
@@ -78,7 +74,6 @@ export type StoredSettings = Rec & {
 
 /**
  * From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
- * (spec/ticket/site-status.mu:28)
  */
 export type ClusterSurveyed = Rec & {
   readonly kind: 'ClusterSurveyed'
@@ -86,10 +81,7 @@ export type ClusterSurveyed = Rec & {
   readonly shutdown: Shutdown | null
 }
 
-/**
- * From the host, once, at the start of a floating member, with the first survey that `allowsTakeOver`.
- * (spec/ticket/site-status.mu:30)
- */
+/** From the host, once, at the start of a floating member, with the first survey that `allowsTakeOver`. */
 export type TakeOver = Rec & {
   readonly kind: 'TakeOver'
   readonly survey: ClusterSurvey
@@ -156,7 +148,6 @@ export const unknownLease: number = 3600000000
 
 /**
  * A floating member reads its site's grant only once, so it starts when its node knows what the other members know.
- * (spec/ticket/site-status.mu:33)
  */
 export function allowsTakeOver(survey: ClusterSurvey): boolean {
   return survey.synchronized
@@ -205,7 +196,6 @@ function react(name: string): Reaction<SiteSurveyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/site-status.mu:48 */
 function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurveyed): void {
   const { state } = x
   if (survey === null) {
@@ -230,7 +220,6 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
 
 /**
  * The member's own grant ends the search. Otherwise a survey in progress could bring that grant back after a revoke.
- * (spec/ticket/site-status.mu:61)
  */
 function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   const { state } = x
@@ -239,7 +228,6 @@ function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   }
 }
 
-/** spec/ticket/site-status.mu:65 */
 function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver): void {
   const { config } = x
   const validFor: number = given(
@@ -290,7 +278,6 @@ const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
   draft: (before, write) => produce<SiteSurveyState, Open<SiteSurveyState>>(before, write),
 }
 
-/** spec/ticket/site-status.mu:38 */
 export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   hears: ClusterSurveyed | WriteTicket | TakeOver,
   emits: PartitionIs | GrantFound | Restore | Resume,
@@ -299,7 +286,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/site-status',
-  hash: '3d802c3fd9653772b24f4af97ccf440907be03fce975c699991c312a9ac8dd21',
+  hash: $hashes['ticket/site-status.SiteSurvey'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -37,6 +37,7 @@ import {
 } from '../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type Offer, OfferShape, outbids, reclaims, wouldTake } from '../ticket/bids.ts'
 import {
   type CheckLease,
@@ -237,18 +238,18 @@ const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'Left
 
 /**
  * Whether an authenticated datagram is recent enough. All values are in seconds. boothd also accepts an old datagram that is newer
- * than the last one it saw, so it accepts a replayed one after a restart. (spec/ticket/ticket.mu:52)
+ * than the last one it saw, so it accepts a replayed one after a restart.
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
   return Math.max(int(sent - now, '52:62'), int(now - sent, '52:74')) <= maxtimeskew
 }
 
-/** The renewal interval: the configured one, or else half of the lease. (spec/ticket/ticket.mu:55) */
+/** The renewal interval: the configured one, or else half of the lease. */
 export function renewalOf(configured: number, expire: number): number {
   return configured > 0 ? configured : div(expire, 2, '55:106')
 }
 
-/** boothd starts only if all retries to reach a member end before the next renewal. (spec/ticket/ticket.mu:58) */
+/** boothd starts only if all retries to reach a member end before the next renewal. */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
   return int(timeout * int(retries + 1, '58:84'), '58:73') < renewal
 }
@@ -669,7 +670,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/electorate.mu:57 */
+/** spec/ticket/electorate.mu */
 function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChanged): void {
   const { config, self, state } = x
   const before2 = state.electorate ?? now
@@ -709,7 +710,7 @@ function onElectorateChanged(x: TicketWork, { electorate: now }: ElectorateChang
   }
 }
 
-/** spec/ticket/electorate.mu:89 */
+/** spec/ticket/electorate.mu */
 function onCheckLease(x: TicketWork): void {
   const { state } = x
   x.emit(LeaseChecked$({
@@ -721,7 +722,6 @@ function onCheckLease(x: TicketWork): void {
   }))
 }
 
-/** spec/ticket/ticket.mu:231 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(185, config.volatile || config.floating)) {
@@ -766,13 +766,12 @@ function onStart(x: TicketWork): void {
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket/ticket.mu:269 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(204, true)
 }
 
-/** spec/ticket/floating.mu:8 */
+/** spec/ticket/floating.mu */
 function onResume(
   x: TicketWork,
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
@@ -806,7 +805,7 @@ function onResume(
   }
 }
 
-/** spec/ticket/bidding.mu:8 */
+/** spec/ticket/bidding.mu */
 function onStanding(
   x: TicketWork,
   { offer: newOffer, value: bid, willing: isWilling, principal: actsForSite }: Standing,
@@ -842,7 +841,7 @@ function onStanding(
   }
 }
 
-/** spec/ticket/bidding.mu:44 */
+/** spec/ticket/bidding.mu */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(232, state.leader === null && !has(state.armed, again))) {
@@ -850,7 +849,7 @@ function onAbstain(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/handover.mu:18 */
+/** spec/ticket/handover.mu */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire at the members that missed the release
@@ -859,14 +858,14 @@ function onAnnounce(x: TicketWork): void {
   announceRelease(x)
 }
 
-/** spec/ticket/handover.mu:30 */
+/** spec/ticket/handover.mu */
 function onSiteUnavailable(x: TicketWork): void {
   // the ticket cannot be released to another site
   if (!x.asked(235, handsOverOnShutdown(x) && mayRelease(x))) return x.refuse(235)
   release(x)
 }
 
-/** spec/ticket/handover.mu:35 */
+/** spec/ticket/handover.mu */
 function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke, peer: NodeId): void {
   const { config, state } = x
   // a successor of the sender may have the lease
@@ -899,7 +898,7 @@ function onRevoke(x: TicketWork, { term: theirs, drained, incarnation }: Revoke,
 /**
  * A `vacant` ticket has lost its owner but is due for an election, so it still has to be revoked. A floating member, which runs as a
  * resource of its site's cluster, is silent before `Resume` and while its partition may not act for the site.
- * (spec/ticket/handover.mu:69)
+ * (spec/ticket/handover.mu)
  */
 function onRevokeTicket(x: TicketWork): void {
   const { self, state } = x
@@ -940,7 +939,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/handover.mu:89 */
+/** spec/ticket/handover.mu */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -966,7 +965,7 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender repeats the command until it has completed. (spec/ticket/handover.mu:110) */
+/** The sender repeats the command until it has completed. (spec/ticket/handover.mu) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(253, isSite(x) && !isSilent(x))) return x.refuse(253) // this member cannot own the ticket
@@ -985,7 +984,7 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * A registry that owns the ticket hands it over before it exits. boothd leaves the grant in its site's CIB, and so does a floating
- * member, which its cluster restarts on another node. (spec/ticket/handover.mu:124)
+ * member, which its cluster restarts on another node. (spec/ticket/handover.mu)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
@@ -997,7 +996,7 @@ function onShutDown(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/site-grant.mu:28 */
+/** spec/ticket/site-grant.mu */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
@@ -1017,14 +1016,14 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket/site-grant.mu:40 */
+/** spec/ticket/site-grant.mu */
 function onGrace(x: TicketWork): void {
   const { state } = x
   state.active = x.wrote(262, false)
   handOver(x)
 }
 
-/** spec/ticket/site-grant.mu:45 */
+/** spec/ticket/site-grant.mu */
 function onHold(x: TicketWork): void {
   const { state } = x
   if (x.asked(263, state.phase !== 'Leader')) {
@@ -1034,7 +1033,7 @@ function onHold(x: TicketWork): void {
 
 /**
  * A member that knows of no owner and no revoke takes the grant as evidence that its site is the owner, and tries to reacquire it.
- * (spec/ticket/site-grant.mu:50)
+ * (spec/ticket/site-grant.mu)
  */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
@@ -1055,12 +1054,12 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
   }
 }
 
-/** spec/ticket/site-grant.mu:68 */
+/** spec/ticket/site-grant.mu */
 function onInherited(x: TicketWork): void {
   writeGrant(x, false)
 }
 
-/** spec/ticket/status-exchange.mu:6 */
+/** spec/ticket/status-exchange.mu */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(273, !isSilent(x))) return x.refuse(273) // another partition may act for this site
@@ -1090,7 +1089,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket/status-exchange.mu:24 */
+/** spec/ticket/status-exchange.mu */
 function onMyIndex(
   x: TicketWork,
   { leader: owner, term: theirs, validFor, vacant: isVacant, lastOwned: theirOwned }: MyIndex,
@@ -1137,7 +1136,7 @@ function onMyIndex(
 
 /**
  * If only an arbitrator knows of a grant whose owner is gone, no election starts. A site that missed the grant must therefore ask.
- * (spec/ticket/status-exchange.mu:66)
+ * (spec/ticket/status-exchange.mu)
  */
 function onInquiry(x: TicketWork): void {
   const { config } = x
@@ -1150,7 +1149,7 @@ function onInquiry(x: TicketWork): void {
   )
 }
 
-/** spec/ticket/lease.mu:33 */
+/** spec/ticket/lease.mu */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
   if (x.asked(284, promiseCoversStop(x) || config.acquireAfter === 0)) {
@@ -1160,12 +1159,12 @@ function onExpiresInFollower(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/lease.mu:37 */
+/** spec/ticket/lease.mu */
 function onLost(x: TicketWork): void {
   loseOwner(x, 'TicketLost')
 }
 
-/** spec/ticket/lease.mu:39 */
+/** spec/ticket/lease.mu */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(285, withholdsVoteWhileActive(x) && state.active)) {
@@ -1177,7 +1176,7 @@ function onExpiresInLeader(x: TicketWork): void {
   loseOwner(x, 'Reacquire')
 }
 
-/** spec/ticket/lease.mu:75 */
+/** spec/ticket/lease.mu */
 function onRenew(x: TicketWork): void {
   const { config } = x
   if (x.asked(286, config.assisted)) {
@@ -1186,7 +1185,7 @@ function onRenew(x: TicketWork): void {
   sendHeartbeat(x)
 }
 
-/** spec/ticket/lease.mu:82 */
+/** spec/ticket/lease.mu */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1249,17 +1248,17 @@ function onAck(
   }
 }
 
-/** spec/ticket/lease.mu:171 */
+/** spec/ticket/lease.mu */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket/lease.mu:175 */
+/** spec/ticket/lease.mu */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket/lease.mu:181 */
+/** spec/ticket/lease.mu */
 function onHeartbeat(
   x: TicketWork,
   { term: theirs, validFor, round: theirRound, incarnation }: Heartbeat,
@@ -1284,7 +1283,7 @@ function onHeartbeat(
   }
 }
 
-/** spec/ticket/lease.mu:207 */
+/** spec/ticket/lease.mu */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { state } = x
   if (!x.asked(313, !isSilent(x))) return x.refuse(313) // another partition may act for this site
@@ -1299,7 +1298,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket/election.mu:10 */
+/** spec/ticket/election.mu */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
@@ -1307,7 +1306,7 @@ function onDelay(x: TicketWork): void {
 
 /**
  * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It therefore lets the
- * lease expire, as if it had stayed down. (spec/ticket/election.mu:38)
+ * lease expire, as if it had stayed down. (spec/ticket/election.mu)
  */
 function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
   const { config, self, state } = x
@@ -1343,7 +1342,7 @@ function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
   }
 }
 
-/** spec/ticket/election.mu:79 */
+/** spec/ticket/election.mu */
 function onRequestVote(
   x: TicketWork,
   { term: theirs, reason: why, lastOwned: theirOwned }: RequestVote,
@@ -1383,7 +1382,7 @@ function onRequestVote(
   }
 }
 
-/** spec/ticket/election.mu:141 */
+/** spec/ticket/election.mu */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
@@ -1408,7 +1407,7 @@ function onVoteForInCandidate(
   }
 }
 
-/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu:162) */
+/** A vote for no site announces that the owner has released the ticket. (spec/ticket/election.mu) */
 function onVoteForInFollower(
   x: TicketWork,
   { leader: choice, term: theirs, incarnation }: VoteFor,
@@ -1425,7 +1424,7 @@ function onVoteForInFollower(
   loseOwner(x, 'StepDown')
 }
 
-/** spec/ticket/election.mu:174 */
+/** spec/ticket/election.mu */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1497,7 +1496,7 @@ function onRejectedInCandidate(
 
 /**
  * The peer rejects the heartbeats of this term, because its own elections or a restart have raised its term. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu:215)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket/election.mu)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
@@ -1512,7 +1511,7 @@ function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): 
   sendHeartbeat(x)
 }
 
-/** spec/ticket/election.mu:245 */
+/** spec/ticket/election.mu */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
   if (x.asked(358, !isSite(x))) {
@@ -1538,7 +1537,6 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket/ticket.mu:314 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(365, int(2 * mine(x), '315:8') > size(members(x)))) {
@@ -1556,7 +1554,6 @@ function onAgainInCandidate(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/ticket.mu:352 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(370, state.leader === self)) {
@@ -1571,20 +1568,18 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/ticket.mu:365 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket/ticket.mu:366 */
 function onAgainInLeader(x: TicketWork): void {
   retransmit(x)
 }
 
 /**
  * A blank member may have promised the lease of a file with longer times than its own.
- * (spec/ticket/electorate.mu:77)
+ * (spec/ticket/electorate.mu)
  */
 function outwaitLongerLeases(x: TicketWork, longest: number): void {
   const { state } = x
@@ -1603,7 +1598,7 @@ function outwaitLongerLeases(x: TicketWork, longest: number): void {
   state.promisedFor = x.wrote(1, longest)
 }
 
-/** spec/ticket/electorate.mu:83 */
+/** spec/ticket/electorate.mu */
 function recordLeaseVersion(x: TicketWork): void {
   const { state } = x
   if (!x.asked(2, state.electorate !== null)) return // the lease was renewed by the same members
@@ -1615,7 +1610,6 @@ function recordLeaseVersion(x: TicketWork): void {
   } else {}
 }
 
-/** spec/ticket/ticket.mu:256 */
 function clearStoredState(x: TicketWork): void {
   const { config, state } = x
   state.leader = x.wrote(5, null)
@@ -1633,7 +1627,7 @@ function clearStoredState(x: TicketWork): void {
 /**
  * Joins the protocol as a blank member: one that may have forgotten a lease that it promised. Without fencing, the member of another
  * partition may have promised leases until it noticed the split. A second `acquireAfter` covers that time.
- * (spec/ticket/floating.mu:36)
+ * (spec/ticket/floating.mu)
  */
 function joinProtocol(x: TicketWork): void {
   const { config, state } = x
@@ -1662,7 +1656,7 @@ function joinProtocol(x: TicketWork): void {
 
 /**
  * Leaves the protocol without notifying the other members, because the principal partition may continue with the same lease.
- * (spec/ticket/floating.mu:48)
+ * (spec/ticket/floating.mu)
  */
 function leaveProtocol(x: TicketWork): void {
   x.become(20, 'Init')
@@ -1671,7 +1665,7 @@ function leaveProtocol(x: TicketWork): void {
   writeGrant(x, false)
 }
 
-/** spec/ticket/bidding.mu:31 */
+/** spec/ticket/bidding.mu */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
@@ -1679,7 +1673,7 @@ function ownOffer(x: TicketWork): Offer | null {
 
 /**
  * Records the offer of a site, and releases the ticket for a fail-back. The site must ask in two heartbeat rounds, so that a
- * brief contact does not move it. (spec/ticket/bidding.mu:35)
+ * brief contact does not move it. (spec/ticket/bidding.mu)
  */
 function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void {
   const { config, state } = x
@@ -1706,7 +1700,7 @@ function recordOffer(x: TicketWork, peerOffer: Offer | null, peer: NodeId): void
   release(x)
 }
 
-/** spec/ticket/handover.mu:12 */
+/** spec/ticket/handover.mu */
 function release(x: TicketWork): void {
   const { state } = x
   if (!x.asked(25, !state.releasing)) return // a release is in progress
@@ -1714,7 +1708,7 @@ function release(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/handover.mu:24 */
+/** spec/ticket/handover.mu */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   if (!x.asked(27, state.released !== null)) return // the ticket has an owner again
@@ -1730,7 +1724,7 @@ function announceRelease(x: TicketWork): void {
   } else {}
 }
 
-/** spec/ticket/handover.mu:57 */
+/** spec/ticket/handover.mu */
 function markRevoked(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(29, last2)
@@ -1742,7 +1736,7 @@ function markRevoked(x: TicketWork, last2: number): void {
   writeGrant(x, false)
 }
 
-/** spec/ticket/handover.mu:83 */
+/** spec/ticket/handover.mu */
 function revoke(x: TicketWork): void {
   const { state } = x
   if (!x.asked(33, !state.revoking)) return // a revoke is in progress
@@ -1750,7 +1744,7 @@ function revoke(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket/handover.mu:101 */
+/** spec/ticket/handover.mu */
 function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(35, config.assisted)) {
@@ -1762,7 +1756,7 @@ function forwardToOwner(x: TicketWork, command: Command, owner: NodeId): void {
 
 /**
  * Asks the site to stop the resources of the ticket. The owner keeps renewing the lease meanwhile.
- * (spec/ticket/handover.mu:134)
+ * (spec/ticket/handover.mu)
  */
 function drain(x: TicketWork): void {
   const { config, state } = x
@@ -1780,10 +1774,7 @@ function drain(x: TicketWork): void {
   handOver(x)
 }
 
-/**
- * Completes the revoke, release or shutdown that waited for the resources to stop.
- * (spec/ticket/handover.mu:145)
- */
+/** Completes the revoke, release or shutdown that waited for the resources to stop. (spec/ticket/handover.mu) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
   if (!x.asked(39, !state.active)) return // resources may still be active
@@ -1818,7 +1809,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket/handover.mu:170 */
+/** spec/ticket/handover.mu */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(47, state.revoking)) {
@@ -1832,7 +1823,7 @@ function endRevoke(x: TicketWork, result: Result): void {
 
 /**
  * Allows the process to exit. The process may still wait for the handover of another ticket. Meanwhile this member is `retired`: it
- * votes, but stands in no election. (spec/ticket/handover.mu:178)
+ * votes, but stands in no election. (spec/ticket/handover.mu)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -1842,7 +1833,7 @@ function exit(x: TicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** Grants or revokes the ticket in the CIB of this site. (spec/ticket/site-grant.mu:8) */
+/** Grants or revokes the ticket in the CIB of this site. (spec/ticket/site-grant.mu) */
 function writeGrant(x: TicketWork, grant: boolean): void {
   const { config, self, state } = x
   if (!x.asked(53, has(config.sites, self))) return // an arbitrator has no CIB
@@ -1868,7 +1859,7 @@ function writeGrant(x: TicketWork, grant: boolean): void {
 
 /**
  * The resources cannot be observed. A registry allows `acquireAfter` for their stop.
- * (spec/ticket/site-grant.mu:24)
+ * (spec/ticket/site-grant.mu)
  */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
@@ -1879,7 +1870,7 @@ function allowForStop(x: TicketWork): void {
   }
 }
 
-/** spec/ticket/status-exchange.mu:61 */
+/** spec/ticket/status-exchange.mu */
 function inquireLater(x: TicketWork): void {
   const { config } = x
   if (x.asked(62, config.inquires && learnsMissedGrants(x) && isSite(x))) {
@@ -1890,10 +1881,7 @@ function inquireLater(x: TicketWork): void {
   }
 }
 
-/**
- * This member has missed the first grant, or one that followed the revoke.
- * (spec/ticket/status-exchange.mu:73)
- */
+/** This member has missed the first grant, or one that followed the revoke. (spec/ticket/status-exchange.mu) */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
   state.revoked = x.wrote(63, false)
@@ -1907,7 +1895,7 @@ function learnOfGrant(x: TicketWork, owned: number): void {
 /**
  * Accepts `owner` and its lease, as reported by `source`. In a registry the lease is never shortened, and includes the time that the
  * owner needs to stop. The report of another follower already includes that time: if it were added again, two followers would
- * prolong a dead owner's lease for ever. (spec/ticket/lease.mu:15)
+ * prolong a dead owner's lease for ever. (spec/ticket/lease.mu)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { state } = x
@@ -1941,7 +1929,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
 
 /**
  * The ticket has lost its owner. A site revokes it in its CIB, and prepares an election.
- * (spec/ticket/lease.mu:51)
+ * (spec/ticket/lease.mu)
  */
 function loseOwner(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
@@ -1963,7 +1951,7 @@ function loseOwner(x: TicketWork, why: Reason): void {
   }
 }
 
-/** spec/ticket/lease.mu:65 */
+/** spec/ticket/lease.mu */
 function sendHeartbeat(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(85, timesLeaseFromHeartbeat(x))) {
@@ -1986,7 +1974,7 @@ function sendHeartbeat(x: TicketWork): void {
 
 /**
  * Once an owner is confirmed, no forgotten lease matters, so this member is no longer blank.
- * (spec/ticket/lease.mu:132)
+ * (spec/ticket/lease.mu)
  */
 function markComplete(x: TicketWork): void {
   const { state } = x
@@ -1996,7 +1984,7 @@ function markComplete(x: TicketWork): void {
 
 /**
  * A majority has acknowledged the heartbeat. The owner extends its lease and announces it.
- * (spec/ticket/lease.mu:138)
+ * (spec/ticket/lease.mu)
  */
 function confirm(x: TicketWork): void {
   const { config, state } = x
@@ -2029,7 +2017,7 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** Grants the ticket in the CIB, unless the grant has to wait. (spec/ticket/lease.mu:161) */
+/** Grants the ticket in the CIB, unless the grant has to wait. (spec/ticket/lease.mu) */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own the ticket, or may still be stopping
@@ -2045,7 +2033,7 @@ function commitTicket(x: TicketWork): void {
   writeGrant(x, true)
 }
 
-/** Follows the owner for a whole lease, and stores the length of that promise. (spec/ticket/lease.mu:198) */
+/** Follows the owner for a whole lease, and stores the length of that promise. (spec/ticket/lease.mu) */
 function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): void {
   const { config, state } = x
   if (x.asked(101, promiseCoversStop(x))) {
@@ -2063,7 +2051,7 @@ function promise(x: TicketWork, owner: NodeId, theirs: number, lease: number): v
 /**
  * A blank member can have forgotten only a promise to the site that has had a lease since this member started, so it renews that
  * promise. An update alone does not show such a lease: it may have been sent before the ticket moved.
- * (spec/ticket/lease.mu:222)
+ * (spec/ticket/lease.mu)
  */
 function recallPromise(x: TicketWork): void {
   const { config } = x
@@ -2089,7 +2077,7 @@ function recallPromise(x: TicketWork): void {
   } else {}
 }
 
-/** spec/ticket/lease.mu:229 */
+/** spec/ticket/lease.mu */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(108, !has(state.armed, hold))) return // resources may still be active here
@@ -2107,7 +2095,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** Sets the owner, and ends any election, request, lease and release in progress. (spec/ticket/ticket.mu:284) */
+/** Sets the owner, and ends any election, request, lease and release in progress. */
 function resetForOwner(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
   state.leader = x.wrote(109, owner)
@@ -2139,7 +2127,7 @@ function resetForOwner(x: TicketWork, owner: NodeId | null): void {
 
 /**
  * Starts an election, after an eligibility check. A site that has to finish a revoke, or already has the grant, skips the check.
- * (spec/ticket/election.mu:15)
+ * (spec/ticket/election.mu)
  */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
@@ -2164,7 +2152,7 @@ function elect(x: TicketWork, why: Reason): void {
 
 /**
  * Asks all members for their votes. The term increases if the current one may have had an owner, or its vote is already cast.
- * (spec/ticket/election.mu:58)
+ * (spec/ticket/election.mu)
  */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
@@ -2201,7 +2189,7 @@ function campaign(x: TicketWork, why: Reason): void {
 
 /**
  * Adopts a peer's term. That term may have had an owner, so a registry holds the next election in a later one.
- * (spec/ticket/election.mu:74)
+ * (spec/ticket/election.mu)
  */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
@@ -2211,7 +2199,7 @@ function skipTo(x: TicketWork, theirs: number): void {
   }
 }
 
-/** spec/ticket/election.mu:109 */
+/** spec/ticket/election.mu */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -2226,7 +2214,7 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   )
 }
 
-/** spec/ticket/election.mu:113 */
+/** spec/ticket/election.mu */
 function recordVote(x: TicketWork, choice: NodeId): void {
   const { state } = x
   state.spent = x.wrote(145, state.term)
@@ -2235,7 +2223,7 @@ function recordVote(x: TicketWork, choice: NodeId): void {
 
 /**
  * Votes once in each term. A site that was waiting to start its own election lets this one end first.
- * (spec/ticket/election.mu:119)
+ * (spec/ticket/election.mu)
  */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, state } = x
@@ -2273,7 +2261,7 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket/election.mu:226 */
+/** spec/ticket/election.mu */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(sites(x), keysOf(state.votes))
@@ -2316,7 +2304,7 @@ function win(x: TicketWork): void {
   sendHeartbeat(x)
 }
 
-/** Begins to collect acknowledgements for a request. (spec/ticket/ticket.mu:329) */
+/** Begins to collect acknowledgements for a request. */
 function beginRequest(x: TicketWork, request: Request): void {
   const { config, self, state } = x
   state.asked = x.wrote(165, request)
@@ -2326,7 +2314,6 @@ function beginRequest(x: TicketWork, request: Request): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket/ticket.mu:337 */
 function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<NodeId>): void {
   const { config, state } = x
   if (request === 'OfHeartbeat') {
@@ -2359,7 +2346,6 @@ function sendRequest(x: TicketWork, request: Request, recipients: SortedSet<Node
   }
 }
 
-/** spec/ticket/ticket.mu:368 */
 function retransmit(x: TicketWork): void {
   const { config, state } = x
   if (!x.asked(169, state.asked !== null)) return // no request is outstanding
@@ -2380,14 +2366,14 @@ function retransmit(x: TicketWork): void {
   } else {}
 }
 
-/** Whether this member runs the registry's protocol. (spec/ticket/registry-rules.mu:6) */
+/** Whether this member runs the registry's protocol. (spec/ticket/registry-rules.mu) */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
 /**
  * A heartbeat asks for a full lease, so a follower's lease outlasts the owner's even if it misses the update. boothd's heartbeat
- * carries only the remainder of the old lease. (spec/ticket/registry-rules.mu:12)
+ * carries only the remainder of the old lease. (spec/ticket/registry-rules.mu)
  */
 function promisesFullLease(x: TicketGiven): boolean {
   return strict(x)
@@ -2396,7 +2382,7 @@ function promisesFullLease(x: TicketGiven): boolean {
 /**
  * The owner numbers its heartbeats and times its lease from the sending of the acknowledged one, less an allowance for clock drift.
  * It neither renews nor grants once that lease has run out. boothd times the lease from the acknowledgement.
- * (spec/ticket/registry-rules.mu:16)
+ * (spec/ticket/registry-rules.mu)
  */
 function timesLeaseFromHeartbeat(x: TicketGiven): boolean {
   return strict(x)
@@ -2404,7 +2390,7 @@ function timesLeaseFromHeartbeat(x: TicketGiven): boolean {
 
 /**
  * A follower's lease includes `acquireAfter`, and no later message shortens it. boothd takes the latest reported lease, and waits
- * for `acquireAfter` when that has expired. (spec/ticket/registry-rules.mu:20)
+ * for `acquireAfter` when that has expired. (spec/ticket/registry-rules.mu)
  */
 function promiseCoversStop(x: TicketGiven): boolean {
   return strict(x)
@@ -2412,7 +2398,7 @@ function promiseCoversStop(x: TicketGiven): boolean {
 
 /**
  * While its lease runs, a follower rejects the heartbeats and vote requests of other sites. boothd accepts a heartbeat whose term is
- * not older, and a vote request with the reason `StepDown`. (spec/ticket/registry-rules.mu:24)
+ * not older, and a vote request with the reason `StepDown`. (spec/ticket/registry-rules.mu)
  */
 function honoursRunningLease(x: TicketGiven): boolean {
   return strict(x)
@@ -2420,7 +2406,7 @@ function honoursRunningLease(x: TicketGiven): boolean {
 
 /**
  * A follower records the latest term for which it promised the lease, so that a delayed revoke, release or vote request of an
- * earlier term cannot end it. (spec/ticket/registry-rules.mu:28)
+ * earlier term cannot end it. (spec/ticket/registry-rules.mu)
  */
 function guardsPromisedTerm(x: TicketGiven): boolean {
   return strict(x)
@@ -2428,7 +2414,7 @@ function guardsPromisedTerm(x: TicketGiven): boolean {
 
 /**
  * No message takes a member back to a term before the latest that had an owner. A restart therefore finds the term of its promise,
- * and a site never owns the ticket again in a term that it has ended. (spec/ticket/registry-rules.mu:32)
+ * and a site never owns the ticket again in a term that it has ended. (spec/ticket/registry-rules.mu)
  */
 function keepsTermsInOrder(x: TicketGiven): boolean {
   return strict(x)
@@ -2437,7 +2423,7 @@ function keepsTermsInOrder(x: TicketGiven): boolean {
 /**
  * A member that starts without stored state is blank: it may have forgotten a promise. Its acknowledgement does not count towards
  * the majority of a new owner, unless all sites answer or an operator grants with `--immediate`.
- * (spec/ticket/registry-rules.mu:36)
+ * (spec/ticket/registry-rules.mu)
  */
 function discountsBlankMembers(x: TicketGiven): boolean {
   return strict(x)
@@ -2445,7 +2431,7 @@ function discountsBlankMembers(x: TicketGiven): boolean {
 
 /**
  * A member votes for one candidate in each term, and remembers that vote when a lease ends. A winner counts as having voted.
- * (spec/ticket/registry-rules.mu:41)
+ * (spec/ticket/registry-rules.mu)
  */
 function votesOncePerTerm(x: TicketGiven): boolean {
   return strict(x)
@@ -2453,7 +2439,7 @@ function votesOncePerTerm(x: TicketGiven): boolean {
 
 /**
  * A candidate with a majority waits only for the sites other than the former owner, and for no site if its own has the grant. boothd
- * waits for all members, or for the timeout. (spec/ticket/registry-rules.mu:45)
+ * waits for all members, or for the timeout. (spec/ticket/registry-rules.mu)
  */
 function electsEarly(x: TicketGiven): boolean {
   return strict(x)
@@ -2461,7 +2447,7 @@ function electsEarly(x: TicketGiven): boolean {
 
 /**
  * A term that another member has reported, or in which another candidate got a vote, may have had an owner. The next election
- * therefore uses a later term. (spec/ticket/registry-rules.mu:49)
+ * therefore uses a later term. (spec/ticket/registry-rules.mu)
  */
 function skipsContestedTerms(x: TicketGiven): boolean {
   return strict(x)
@@ -2470,7 +2456,7 @@ function skipsContestedTerms(x: TicketGiven): boolean {
 /**
  * A member rejects a heartbeat of a term that it knows to have ended, where boothd drops it. A confirmed owner then moves to a later
  * term, and so does a candidate that the rejecting member still names as the owner.
- * (spec/ticket/registry-rules.mu:53)
+ * (spec/ticket/registry-rules.mu)
  */
 function catchesUpOnTerm(x: TicketGiven): boolean {
   return strict(x)
@@ -2478,7 +2464,7 @@ function catchesUpOnTerm(x: TicketGiven): boolean {
 
 /**
  * A candidate ignores a rejection that answers an earlier request, predates a later grant, or names the site that has just released
- * the ticket. (spec/ticket/registry-rules.mu:57)
+ * the ticket. (spec/ticket/registry-rules.mu)
  */
 function ignoresStaleRejections(x: TicketGiven): boolean {
   return strict(x)
@@ -2486,7 +2472,7 @@ function ignoresStaleRejections(x: TicketGiven): boolean {
 
 /**
  * A candidate that is rejected because of a running lease waits for at least `recheck`. boothd waits for at least `timeout`.
- * (spec/ticket/registry-rules.mu:60)
+ * (spec/ticket/registry-rules.mu)
  */
 function rechecksSoon(x: TicketGiven): boolean {
   return strict(x)
@@ -2494,7 +2480,7 @@ function rechecksSoon(x: TicketGiven): boolean {
 
 /**
  * Members store that the ticket has lost its owner, and report that in `MyIndex`. An election then follows even if all of them restart.
- * (spec/ticket/registry-rules.mu:63)
+ * (spec/ticket/registry-rules.mu)
  */
 function tracksVacancy(x: TicketGiven): boolean {
   return strict(x)
@@ -2502,7 +2488,7 @@ function tracksVacancy(x: TicketGiven): boolean {
 
 /**
  * A site that knows of no owner learns from `MyIndex` of a grant that it has missed. With `inquires`, it asks periodically.
- * (spec/ticket/registry-rules.mu:66)
+ * (spec/ticket/registry-rules.mu)
  */
 function learnsMissedGrants(x: TicketGiven): boolean {
   return strict(x)
@@ -2510,7 +2496,7 @@ function learnsMissedGrants(x: TicketGiven): boolean {
 
 /**
  * The owner answers a site's `AskStatus` with a heartbeat too. The acknowledgement carries that site's current offer.
- * (spec/ticket/registry-rules.mu:69)
+ * (spec/ticket/registry-rules.mu)
  */
 function pollsOffers(x: TicketGiven): boolean {
   return strict(x)
@@ -2518,7 +2504,7 @@ function pollsOffers(x: TicketGiven): boolean {
 
 /**
  * A site revokes a grant that was in its CIB before the member started. boothd keeps it for at most one lease, and tries to reacquire
- * the ticket. (spec/ticket/registry-rules.mu:75)
+ * the ticket. (spec/ticket/registry-rules.mu)
  */
 function revokesOldGrant(x: TicketGiven): boolean {
   return strict(x)
@@ -2526,7 +2512,7 @@ function revokesOldGrant(x: TicketGiven): boolean {
 
 /**
  * A floating member that finds the grant in its cluster stands for election without an eligibility check. It renews that grant before
- * it begins a handover. (spec/ticket/registry-rules.mu:79)
+ * it begins a handover. (spec/ticket/registry-rules.mu)
  */
 function renewsInheritedGrant(x: TicketGiven): boolean {
   return strict(x)
@@ -2534,7 +2520,7 @@ function renewsInheritedGrant(x: TicketGiven): boolean {
 
 /**
  * A restarted owner that is not eligible for the election stops naming itself as the owner.
- * (spec/ticket/registry-rules.mu:82)
+ * (spec/ticket/registry-rules.mu)
  */
 function disownsWhenIneligible(x: TicketGiven): boolean {
   return strict(x)
@@ -2543,7 +2529,7 @@ function disownsWhenIneligible(x: TicketGiven): boolean {
 /**
  * Resources count as active until the site reports their stop or, if they cannot be observed, for `acquireAfter`. A `Revoke` therefore
  * means that they have stopped. Without reports, booth's protocol assumes that they stop at once.
- * (spec/ticket/registry-rules.mu:88)
+ * (spec/ticket/registry-rules.mu)
  */
 function waitsForStop(x: TicketGiven): boolean {
   return strict(x)
@@ -2551,7 +2537,7 @@ function waitsForStop(x: TicketGiven): boolean {
 
 /**
  * After a restart or the expiry of its own lease, a site whose resources may be active withholds its votes and acknowledgements until
- * they have had time to stop. (spec/ticket/registry-rules.mu:92)
+ * they have had time to stop. (spec/ticket/registry-rules.mu)
  */
 function withholdsVoteWhileActive(x: TicketGiven): boolean {
   return strict(x)
@@ -2559,7 +2545,7 @@ function withholdsVoteWhileActive(x: TicketGiven): boolean {
 
 /**
  * A former owner whose resources may be active reacquires the ticket regardless of its bid, and releases it once they have stopped.
- * (spec/ticket/registry-rules.mu:95)
+ * (spec/ticket/registry-rules.mu)
  */
 function reacquiresWhileActive(x: TicketGiven): boolean {
   return strict(x)
@@ -2567,7 +2553,7 @@ function reacquiresWhileActive(x: TicketGiven): boolean {
 
 /**
  * The owner hands the ticket over when its member or its whole cluster is shut down. boothd exits, and leaves the grant in the CIB.
- * (spec/ticket/registry-rules.mu:98)
+ * (spec/ticket/registry-rules.mu)
  */
 function handsOverOnShutdown(x: TicketGiven): boolean {
   return strict(x)
@@ -2575,7 +2561,7 @@ function handsOverOnShutdown(x: TicketGiven): boolean {
 
 /**
  * Revokes and grants are ordered by `lastOwned`, the latest term that had an owner. boothd uses `term`, which failed elections
- * raise too. (spec/ticket/registry-rules.mu:104)
+ * raise too. (spec/ticket/registry-rules.mu)
  */
 function ordersByLastOwned(x: TicketGiven): boolean {
   return strict(x)
@@ -2583,7 +2569,7 @@ function ordersByLastOwned(x: TicketGiven): boolean {
 
 /**
  * A revoke succeeds only when a majority has acknowledged it, so that no election can undo it. boothd needs no acknowledgement.
- * (spec/ticket/registry-rules.mu:107)
+ * (spec/ticket/registry-rules.mu)
  */
 function revokesByMajority(x: TicketGiven): boolean {
   return strict(x)
@@ -2591,41 +2577,41 @@ function revokesByMajority(x: TicketGiven): boolean {
 
 /**
  * A grant waits for `acquireAfter` after a revoke whose resources may still be stopping: one that is not `drained`, or that was stored
- * before a restart. (spec/ticket/registry-rules.mu:111)
+ * before a restart. (spec/ticket/registry-rules.mu)
  */
 function waitsAfterRevoke(x: TicketGiven): boolean {
   return strict(x)
 }
 
-/** spec/ticket/electorate.mu:18 */
+/** spec/ticket/electorate.mu */
 function members({ config, state }: TicketReading): SortedSet<NodeId> {
   const it = state.electorate
   if (it !== null) return it.voters
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket/electorate.mu:19 */
+/** spec/ticket/electorate.mu */
 function sites({ config, state }: TicketReading): SortedSet<NodeId> {
   const it = state.electorate
   if (it !== null) return it.sites
   return config.sites
 }
 
-/** spec/ticket/electorate.mu:20 */
+/** spec/ticket/electorate.mu */
 function mayOwn({ state }: TicketReading, site: NodeId): boolean {
   const it = state.electorate
   if (it !== null) return has(it.candidates, site)
   return true
 }
 
-/** spec/ticket/electorate.mu:21 */
+/** spec/ticket/electorate.mu */
 function ownIncarnation({ state }: TicketReading): number {
   const it = state.electorate
   if (it !== null) return it.incarnation
   return 0
 }
 
-/** spec/ticket/electorate.mu:22 */
+/** spec/ticket/electorate.mu */
 function known({ state }: TicketReading, peer: NodeId): KnownPeer | null {
   const it = state.electorate
   if (it !== null) return get(it.peers, peer)
@@ -2634,7 +2620,7 @@ function known({ state }: TicketReading, peer: NodeId): KnownPeer | null {
 
 /**
  * A site that has only its own file does not know which majority a running lease has. It may ask only for a ticket that is new, as
- * far as it knows, and only because of an operator's grant or bid. (spec/ticket/electorate.mu:26)
+ * far as it knows, and only because of an operator's grant or bid. (spec/ticket/electorate.mu)
  */
 function mayStand(x: TicketReading, why: Reason): boolean {
   const { self, state } = x
@@ -2657,7 +2643,7 @@ function mayStand(x: TicketReading, why: Reason): boolean {
 
 /**
  * Whether a message is from the latest process of its sender. A process without stored state may reuse the terms of an earlier one.
- * (spec/ticket/electorate.mu:34)
+ * (spec/ticket/electorate.mu)
  */
 function isLatest(x: TicketReading, peer: NodeId, incarnation: number): boolean {
   const { state } = x
@@ -2667,7 +2653,7 @@ function isLatest(x: TicketReading, peer: NodeId, incarnation: number): boolean 
 
 /**
  * Whether the sender of a heartbeat has this member's list, or a later one. A sender that reports nothing has to be trusted.
- * (spec/ticket/electorate.mu:38)
+ * (spec/ticket/electorate.mu)
  */
 function countsSameVotes(x: TicketReading, peer: NodeId, incarnation: number): boolean {
   return isLatest(x, peer, incarnation) && given(known(x, peer), it => it !== null ? it.hasList : true)
@@ -2675,7 +2661,7 @@ function countsSameVotes(x: TicketReading, peer: NodeId, incarnation: number): b
 
 /**
  * A promise covers the owner's times, if they are longer than those in this member's file.
- * (spec/ticket/electorate.mu:42)
+ * (spec/ticket/electorate.mu)
  */
 function stopTimeOf(x: TicketReading, owner: NodeId): number {
   const { config } = x
@@ -2684,7 +2670,7 @@ function stopTimeOf(x: TicketReading, owner: NodeId): number {
   return config.acquireAfter
 }
 
-/** spec/ticket/electorate.mu:44 */
+/** spec/ticket/electorate.mu */
 function leaseOf(x: TicketReading, owner: NodeId, validFor: number): number {
   const it = known(x, owner)
   if (it !== null) return Math.max(it.expire, plausible(x, validFor, owner))
@@ -2693,7 +2679,7 @@ function leaseOf(x: TicketReading, owner: NodeId, validFor: number): number {
 
 /**
  * booth's wire has seconds or milliseconds, depending on the file. A peer with the other unit must not bind this member for a
- * thousand leases. (spec/ticket/electorate.mu:48)
+ * thousand leases. (spec/ticket/electorate.mu)
  */
 function plausible(x: TicketReading, validFor: number, source: NodeId): number {
   const it = known(x, source)
@@ -2712,7 +2698,7 @@ function plausible(x: TicketReading, validFor: number, source: NodeId): number {
 
 /**
  * A term in which the owner had a lease after this member started. A model's member that never loses its state needs no evidence.
- * (spec/ticket/electorate.mu:52)
+ * (spec/ticket/electorate.mu)
  */
 function termOwnedSinceStart(x: TicketReading, owner: NodeId): number | null {
   const { config, state } = x
@@ -2721,7 +2707,7 @@ function termOwnedSinceStart(x: TicketReading, owner: NodeId): number | null {
   return state.electorate === null && !config.volatile && !config.floating ? state.term : null
 }
 
-/** spec/ticket/electorate.mu:93 */
+/** spec/ticket/electorate.mu */
 function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
   const { state } = x
   return LeaseFacts$({
@@ -2734,29 +2720,26 @@ function leaseFacts(x: TicketReading, isOwner: boolean): LeaseFacts {
   })
 }
 
-/** spec/ticket/ticket.mu:216 */
 function others(x: TicketReading): SortedSet<NodeId> {
   const { self } = x
   return without(members(x), setOf<NodeId>([self]))
 }
 
-/** spec/ticket/ticket.mu:217 */
 function isMajority(x: TicketReading, voters: SortedSet<NodeId>): boolean {
   return 2 * size(intersect(voters, members(x))) > size(members(x))
 }
 
-/** Whether this member may have forgotten a lease that it promised. (spec/ticket/ticket.mu:219) */
+/** Whether this member may have forgotten a lease that it promised. */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return discountsBlankMembers(x) && !state.complete
 }
 
-/** spec/ticket/ticket.mu:220 */
 function isSite({ config, self }: TicketGiven): boolean {
   return has(config.sites, self)
 }
 
-/** Whether the ownership of this term is known to have ended. (spec/ticket/ticket.mu:222) */
+/** Whether the ownership of this term is known to have ended. */
 function isOver(x: TicketReading, theirs: number): boolean {
   const { state } = x
   return state.revoked
@@ -2764,12 +2747,12 @@ function isOver(x: TicketReading, theirs: number): boolean {
     : theirs < state.committed || keepsTermsInOrder(x) && theirs < state.lastOwned
 }
 
-/** A silent member does not vote, acknowledge or stand for election. (spec/ticket/ticket.mu:225) */
+/** A silent member does not vote, acknowledge or stand for election. */
 function isSilent({ config, state }: TicketReading): boolean {
   return config.floating && !(state.resumed && state.principal)
 }
 
-/** Whether site `a` wins a tie against site `b`. (spec/ticket/ticket.mu:227) */
+/** Whether site `a` wins a tie against site `b`. */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
     ? valueAt(config.positions, a, '228:73') < valueAt(config.positions, b, '228:95')
@@ -2778,36 +2761,30 @@ function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
 
 /**
  * A release needs another site that would take the ticket (`takers`). Without `assisted`, the stack has no `Candidacy` to make
- * offers, so the owner may always release. (spec/ticket/handover.mu:99)
+ * offers, so the owner may always release. (spec/ticket/handover.mu)
  */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
 
-/**
- * As far as this member knows, the ticket is revoked or was never granted.
- * (spec/ticket/status-exchange.mu:59)
- */
+/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket/status-exchange.mu) */
 function isIdle({ state }: TicketReading): boolean {
   return state.leader === null && !state.vacant
 }
 
-/** The site to which this member has promised a lease that is still running. (spec/ticket/lease.mu:8) */
+/** The site to which this member has promised a lease that is still running. (spec/ticket/lease.mu) */
 function promisee({ state }: TicketReading): NodeId | null {
   return state.phase === 'Follower' && has(state.armed, expires) ? state.leader : null
 }
 
-/**
- * Whether acknowledgements of the current heartbeat can still give this site a lease.
- * (spec/ticket/lease.mu:10)
- */
+/** Whether acknowledgements of the current heartbeat can still give this site a lease. (spec/ticket/lease.mu) */
 function awaitsLease({ state }: TicketReading): boolean {
   return state.phase === 'Leader' && state.asked === 'OfHeartbeat' && has(state.armed, pledge)
 }
 
 /**
  * Whether no other site can hold a lease. A blank member, which started without stored state, may have promised one to a site that
- * does not answer, so it does not count towards the majority of a new owner. (spec/ticket/lease.mu:124)
+ * does not answer, so it does not count towards the majority of a new owner. (spec/ticket/lease.mu)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { state } = x
@@ -2820,7 +2797,7 @@ function isSoleOwner(x: TicketReading): boolean {
 /**
  * Whether a majority was bound to this site at one moment. Between the answers of two members, the first may have lost its state and
  * renewed the lease of another owner. A first lease that needs several answers therefore needs each of them twice.
- * (spec/ticket/lease.mu:128)
+ * (spec/ticket/lease.mu)
  */
 function wereBoundTogether(x: TicketReading): boolean {
   const { state } = x
@@ -2832,14 +2809,14 @@ function wereBoundTogether(x: TicketReading): boolean {
 
 /**
  * Whether this is a former owner whose resources may still be active. It reacquires the ticket regardless of its bid, and releases
- * it when they have stopped. (spec/ticket/election.mu:34)
+ * it when they have stopped. (spec/ticket/election.mu)
  */
 function isStopping(x: TicketReading): boolean {
   const { state } = x
   return reacquiresWhileActive(x) && state.active && state.reason === 'Reacquire'
 }
 
-/** A floating member's `term` begins at 0, whatever its predecessor knew. (spec/ticket/election.mu:107) */
+/** A floating member's `term` begins at 0, whatever its predecessor knew. (spec/ticket/election.mu) */
 function knownTerm(x: TicketReading): number {
   const { state } = x
   return keepsTermsInOrder(x) ? Math.max(state.term, state.lastOwned) : state.term
@@ -2847,7 +2824,7 @@ function knownTerm(x: TicketReading): number {
 
 /**
  * The members whose votes a candidate awaits until the election timeout, even if it has a majority.
- * (spec/ticket/election.mu:158)
+ * (spec/ticket/election.mu)
  */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { self, state } = x
@@ -2856,7 +2833,7 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(sites(x), setOf<NodeId>([state.former ?? self]))
 }
 
-/** The number of votes for this site. (spec/ticket/election.mu:172) */
+/** The number of votes for this site. (spec/ticket/election.mu) */
 function mine(x: TicketReading): number {
   const { self, state } = x
   return size(
@@ -3372,7 +3349,6 @@ const rules: Rules<TicketConfig, TicketState> = {
   draft: (before, write) => produce<TicketState, Open<TicketState>>(before, write),
 }
 
-/** spec/ticket/ticket.mu:60 */
 export const Ticket: Machine<TicketConfig, TicketState, {
   hears: ElectorateChanged
     | CheckLease
@@ -3414,7 +3390,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket/ticket',
-  hash: 'b527e1c28e86db883ab4a73182de06b24ecc17f89bbcf0c7e18749bf5f126e0d',
+  hash: $hashes['ticket/ticket.Ticket'],
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -18,37 +18,25 @@ import { type Mcasted, McastedShape, type Payload, PayloadShape, type Ring, Ring
  * in time (`StalledNode`).
  */
 
-/** spec/totem/delivery-queue.mu:14 */
 export type RingEvent =
   | Rec & { readonly kind: 'MessageEvent'; readonly message: Mcasted }
   | Rec & { readonly kind: 'TransitionalEvent'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
   | Rec & { readonly kind: 'RegularEvent'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/**
- * From the runtime: pass on this many events, of which the first has `waited` so long.
- * (spec/totem/delivery-queue.mu:20)
- */
+/** From the runtime: pass on this many events, of which the first has `waited` so long. */
 export type TakeDeliveries = Rec & { readonly kind: 'TakeDeliveries'; readonly count: number; readonly waited: number }
 
-/**
- * Internal: this event is passed on after all consequences of the previous one.
- * (spec/totem/delivery-queue.mu:22)
- */
+/** Internal: this event is passed on after all consequences of the previous one. */
 export type Dequeued = Rec & { readonly kind: 'Dequeued'; readonly event: RingEvent }
 
 /**
  * From a machine above: until the queue advances, show it each waiting payload that is not fragmented, with `PayloadQueued`.
- * (spec/totem/delivery-queue.mu:24)
  */
 export type LookAhead = Rec & { readonly kind: 'LookAhead' }
 
-/** spec/totem/delivery-queue.mu:25 */
 export type PayloadQueued = Rec & { readonly kind: 'PayloadQueued'; readonly payload: Payload }
 
-/**
- * To the runtime: this node must halt, because its queue has not advanced in time or is `full`.
- * (spec/totem/delivery-queue.mu:27)
- */
+/** To the runtime: this node must halt, because its queue has not advanced in time or is `full`. */
 export type DeliveriesStalled = Rec & { readonly kind: 'DeliveriesStalled'; readonly full: boolean }
 
 export const RingEventShape: EnumShape = {

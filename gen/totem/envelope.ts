@@ -30,6 +30,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 
 /**
  * Replay protection for datagrams that are encrypted and authenticated (`Sealed`, as in AEAD interfaces). The machine decides when to
@@ -54,10 +55,7 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 const file = 'spec/totem/envelope.mu'
 const { int, itemAt, range, valueAt } = partialOps(file)
 
-/**
- * The values that a data datagram is bound to: the key id, both nodes, both sessions, and the sender's counter.
- * (spec/totem/envelope.mu:23)
- */
+/** The values that a data datagram is bound to: the key id, both nodes, both sessions, and the sender's counter. */
 export type Sealed = Rec & {
   readonly key: number
   readonly sender: NodeId
@@ -69,7 +67,7 @@ export type Sealed = Rec & {
 
 /**
  * The authenticated content of a datagram. `Data` holds None if it does not decrypt under the sender's last proved session and this
- * node's session. `Garbled` is malformed or has an invalid tag. (spec/totem/envelope.mu:27)
+ * node's session. `Garbled` is malformed or has an invalid tag.
  */
 export type Content =
   | Rec & {
@@ -82,30 +80,20 @@ export type Content =
   | Rec & { readonly kind: 'Data'; readonly of: Sealed | null }
   | Rec & { readonly kind: 'Garbled' }
 
-/**
- * The reason why a datagram is not passed up. `Greeting` is no error: the handshake has consumed the datagram.
- * (spec/totem/envelope.mu:30)
- */
+/** The reason why a datagram is not passed up. `Greeting` is no error: the handshake has consumed the datagram. */
 export type Reason = 'Greeting' | 'UnknownKey' | 'NotAuthentic' | 'SentAgain' | 'NotOfASession'
 
 /**
  * The use of a random number: this incarnation's session, or a challenge for a peer. `answer` is the peer's own challenge, if any.
- * (spec/totem/envelope.mu:33)
  */
 export type Purpose =
   | Rec & { readonly kind: 'Session' }
   | Rec & { readonly kind: 'Challenge'; readonly peer: NodeId; readonly answer: string | null }
 
-/**
- * Down: the host has data for a peer. `Seal` follows, unless the peer has not proved its session yet.
- * (spec/totem/envelope.mu:36)
- */
+/** Down: the host has data for a peer. `Seal` follows, unless the peer has not proved its session yet. */
 export type Outgoing = Rec & { readonly kind: 'Outgoing'; readonly receiver: NodeId }
 
-/**
- * Up: a datagram that claims this sender and key. `Admitted` or `Dropped` follows.
- * (spec/totem/envelope.mu:38)
- */
+/** Up: a datagram that claims this sender and key. `Admitted` or `Dropped` follows. */
 export type Arrived = Rec & {
   readonly kind: 'Arrived'
   readonly sender: NodeId
@@ -113,16 +101,15 @@ export type Arrived = Rec & {
   readonly content: Content
 }
 
-/** Replaces the key ids. The first key encrypts, and all keys decrypt. (spec/totem/envelope.mu:40) */
+/** Replaces the key ids. The first key encrypts, and all keys decrypt. */
 export type Rekey = Rec & { readonly kind: 'Rekey'; readonly keys: List<number> }
 
-/** Output: asks the host for a fresh random number, which arrives as `Drawn`. (spec/totem/envelope.mu:42) */
+/** Output: asks the host for a fresh random number, which arrives as `Drawn`. */
 export type Draw = Rec & { readonly kind: 'Draw'; readonly purpose: Purpose }
 
-/** spec/totem/envelope.mu:43 */
 export type Drawn = Rec & { readonly kind: 'Drawn'; readonly purpose: Purpose; readonly value: string }
 
-/** Output: the host must send a `Hello` to a peer. (spec/totem/envelope.mu:45) */
+/** Output: the host must send a `Hello` to a peer. */
 export type Greet = Rec & {
   readonly kind: 'Greet'
   readonly key: number
@@ -132,24 +119,19 @@ export type Greet = Rec & {
   readonly answer: string | null
 }
 
-/**
- * Output: the host must encrypt and authenticate the outgoing data with these values.
- * (spec/totem/envelope.mu:47)
- */
+/** Output: the host must encrypt and authenticate the outgoing data with these values. */
 export type Seal = Rec & { readonly kind: 'Seal'; readonly of: Sealed }
 
-/** spec/totem/envelope.mu:48 */
 export type Admitted = Rec & { readonly kind: 'Admitted'; readonly of: Sealed }
 
-/** spec/totem/envelope.mu:49 */
 export type Dropped = Rec & { readonly kind: 'Dropped'; readonly reason: Reason }
 
-/** Out: a peer proved a session that it had not proved before. (spec/totem/envelope.mu:51) */
+/** Out: a peer proved a session that it had not proved before. */
 export type Acquainted = Rec & { readonly kind: 'Acquainted'; readonly peer: NodeId; readonly session: string }
 
 /**
  * A sliding anti-replay window (RFC 4303, section 3.4.3). `highest` is the highest counter received, and `missing` lists the lower
- * ones in the window that were not received. (spec/totem/envelope.mu:55)
+ * ones in the window that were not received.
  */
 export type Window = Rec & { readonly highest: number; readonly missing: List<number> }
 
@@ -319,7 +301,6 @@ export const unused: Window = Window$({ highest: 0, missing: List.of<number>() }
 
 /**
  * Tests whether a counter is new. A counter that is `width` or more below the highest is refused, since it may be a replay.
- * (spec/totem/envelope.mu:61)
  */
 export function admits(window: Window, width: number, counter: number): boolean {
   if (counter > window.highest) {
@@ -330,7 +311,7 @@ export function admits(window: Window, width: number, counter: number): boolean 
 
 /**
  * Records an admitted counter. Counters that have left the window are pruned only when `missing` has reached `width` entries, so the
- * list stays shorter than twice `width`. (spec/totem/envelope.mu:68)
+ * list stays shorter than twice `width`.
  */
 export function withCounter(window: Window, width: number, counter: number): Window {
   const missing = window.missing
@@ -467,12 +448,10 @@ function react(name: string, phase: SessionsPhase): Reaction<SessionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/envelope.mu:109 */
 function onStart(x: SessionsWork): void {
   x.emit(Draw$({ kind: 'Draw', purpose: Session$({ kind: 'Session' }) }))
 }
 
-/** spec/totem/envelope.mu:110 */
 function onDrawnInStarting(x: SessionsWork, { purpose, value }: Drawn): void {
   const { state } = x
   if (!x.asked(13, purpose.kind === 'Session')) return x.refuse(13) // no challenge is drawn before the session
@@ -480,7 +459,6 @@ function onDrawnInStarting(x: SessionsWork, { purpose, value }: Drawn): void {
   state.session = x.wrote(15, value)
 }
 
-/** spec/totem/envelope.mu:115 */
 function onDrawnInRunning(x: SessionsWork, { purpose, value }: Drawn): void {
   const { state } = x
   if (purpose.kind === 'Session') {
@@ -492,13 +470,11 @@ function onDrawnInRunning(x: SessionsWork, { purpose, value }: Drawn): void {
   }
 }
 
-/** spec/totem/envelope.mu:125 */
 function onRekey(x: SessionsWork, { keys: next }: Rekey): void {
   const { state } = x
   state.keys = x.wrote(17, next)
 }
 
-/** spec/totem/envelope.mu:167 */
 function onOutgoing(x: SessionsWork, { receiver: peer }: Outgoing): void {
   const { self, state } = x
   if (!x.asked(18, isPeer(x, peer))) return x.refuse(18) // no peer
@@ -523,7 +499,6 @@ function onOutgoing(x: SessionsWork, { receiver: peer }: Outgoing): void {
   }
 }
 
-/** spec/totem/envelope.mu:180 */
 function onArrivedInRunning(x: SessionsWork, { sender, key, content }: Arrived): void {
   const { self, state } = x
   if (x.asked(21, !includes(state.keys, key))) {
@@ -553,14 +528,12 @@ function onArrivedInRunning(x: SessionsWork, { sender, key, content }: Arrived):
   }
 }
 
-/** spec/totem/envelope.mu:197 */
 function onArrivedInStarting(x: SessionsWork): void {
   x.emit(Dropped$({ kind: 'Dropped', reason: 'NotOfASession' }))
 }
 
 /**
  * Sends a `Hello` with an answer, a challenge (if `asks`) or both. The same challenge is repeated until it is answered.
- * (spec/totem/envelope.mu:132)
  */
 function sendHello(x: SessionsWork, peer: NodeId, answer: string | null, asks: boolean): void {
   const { state } = x
@@ -576,10 +549,7 @@ function sendHello(x: SessionsWork, peer: NodeId, answer: string | null, asks: b
   } else {}
 }
 
-/**
- * Sends an unsolicited challenge. The rate limit keeps forged datagrams from causing a flood of them.
- * (spec/totem/envelope.mu:143)
- */
+/** Sends an unsolicited challenge. The rate limit keeps forged datagrams from causing a flood of them. */
 function sendChallenge(x: SessionsWork, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(2, !has(state.armed, patience(peer)))) return // the peer was challenged too recently
@@ -587,7 +557,6 @@ function sendChallenge(x: SessionsWork, peer: NodeId): void {
   sendHello(x, peer, null, true)
 }
 
-/** spec/totem/envelope.mu:150 */
 function receiveHello(
   x: SessionsWork,
   peer: NodeId,
@@ -610,7 +579,6 @@ function receiveHello(
   }
 }
 
-/** spec/totem/envelope.mu:199 */
 function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): void {
   const { self, state } = x
   const theirs = get(state.proved, peer)
@@ -641,7 +609,7 @@ function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): 
   }
 }
 
-/** Only an authenticated datagram advances the window. (spec/totem/envelope.mu:223) */
+/** Only an authenticated datagram advances the window. */
 function takeOfSessions(x: SessionsWork, of2: Sealed): void {
   const { config, state } = x
   const window = valueAt(state.windows, of2.sender, '224:18')
@@ -654,7 +622,6 @@ function takeOfSessions(x: SessionsWork, of2: Sealed): void {
   }
 }
 
-/** spec/totem/envelope.mu:107 */
 function isPeer({ config, self }: SessionsGiven, n: NodeId): boolean {
   return has(config.peers, n) && n !== self
 }
@@ -736,7 +703,6 @@ const rules: Rules<SessionsConfig, SessionsState> = {
   draft: (before, write) => produce<SessionsState, Open<SessionsState>>(before, write),
 }
 
-/** spec/totem/envelope.mu:79 */
 export const Sessions: Machine<SessionsConfig, SessionsState, {
   hears: Drawn | Rekey | Outgoing | Arrived,
   emits: Draw | Greet | Acquainted | Dropped | Admitted | Seal,
@@ -745,7 +711,7 @@ export const Sessions: Machine<SessionsConfig, SessionsState, {
   kind: 'machine',
   name: 'Sessions',
   module: 'totem/envelope',
-  hash: '8ab8ec82b30c9606b18398b799a1e354b9a92264a4bb80e9d01c60e3cde6911d',
+  hash: $hashes['totem/envelope.Sessions'],
   config: settings.fields,
   phases: ['Starting', 'Running'],
   state: rules.state,

@@ -41,6 +41,7 @@ import {
 } from '../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Cause,
   type CommitToken,
@@ -545,7 +546,7 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
 
 /**
  * The ring sequence number continues above the stored one, so that a restarted node never mistakes its old ring for its current
- * one. (spec/totem/evs.mu:184)
+ * one.
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
@@ -555,7 +556,6 @@ function onStart(x: EvsWork): void {
   enterGather(x, 'InterfaceUp')
 }
 
-/** spec/totem/evs.mu:193 */
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
   detectIdle(x, token.seq)
@@ -643,26 +643,22 @@ function onToken(x: EvsWork, token: Token): void {
   }
 }
 
-/** spec/totem/evs.mu:265 */
 function onRenewRing(x: EvsWork): void {
   const { state } = x
   if (!x.asked(159, state.phase === 'Operational')) return x.refuse(159) // a new ring is forming already
   enterGather(x, 'JoinInOperational')
 }
 
-/** spec/totem/evs.mu:383 */
 function onHoldToken(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:386 */
 function onResend(x: EvsWork): void {
   const { config } = x
   sendSaved(x)
   x.arm(resend, config.tokenRetransmit)
 }
 
-/** spec/totem/evs.mu:392 */
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
   if (!x.asked(160, same(theirs, state.ring))) return x.refuse(160) // it belongs to another ring
@@ -673,14 +669,13 @@ function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   }
 }
 
-/** spec/totem/evs.mu:400 */
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
   if (!x.asked(163, same(theirs, state.ring))) return x.refuse(163) // it belongs to another ring
   state.unchanged = x.wrote(164, 0)
 }
 
-/** spec/totem/evs/delivery.mu:7 */
+/** spec/totem/evs/delivery.mu */
 function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
   if (x.asked(165, !same(of2.ring, state.ring))) {
@@ -692,7 +687,7 @@ function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   }
 }
 
-/** spec/totem/evs/delivery.mu:17 */
+/** spec/totem/evs/delivery.mu */
 function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
   if (x.asked(167, !same(of2.ring, state.ring))) {
@@ -708,7 +703,7 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
 
 /**
  * In Recovery, messages of the old ring arrive encapsulated in messages of the new ring.
- * (spec/totem/evs/delivery.mu:29)
+ * (spec/totem/evs/delivery.mu)
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   const { config, state } = x
@@ -727,7 +722,7 @@ function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   updateAru(x)
 }
 
-/** spec/totem/evs/delivery.mu:67 */
+/** spec/totem/evs/delivery.mu */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
   if (x.asked(177, first2)) {
@@ -738,7 +733,7 @@ function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   cancelHold(x)
 }
 
-/** spec/totem/evs/delivery.mu:72 */
+/** spec/totem/evs/delivery.mu */
 function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: first2 }: SendTogether): void {
   const { state } = x
   const pending = first2 ? state.urgent : state.queue
@@ -753,8 +748,7 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
 
 /**
  * The services have synchronised on this ring, so the ordinary queue is sent again. It takes over the messages that were queued
- * after this node's last barrier, which would otherwise wait for the next ring.
- * (spec/totem/evs/delivery.mu:82)
+ * after this node's last barrier, which would otherwise wait for the next ring. (spec/totem/evs/delivery.mu)
  */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
@@ -767,36 +761,36 @@ function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   }
 }
 
-/** spec/totem/evs/gather.mu:7 */
+/** spec/totem/evs/gather.mu */
 function onTokenLostInOperational(x: EvsWork): void {
   enterGather(x, 'TokenLostInOperational')
 }
 
-/** spec/totem/evs/gather.mu:9 */
+/** spec/totem/evs/gather.mu */
 function onTokenLostInGather(x: EvsWork): void {
   consensusExpired(x)
   enterGather(x, 'TokenLostInGather')
 }
 
-/** spec/totem/evs/gather.mu:14 */
+/** spec/totem/evs/gather.mu */
 function onTokenLostInCommit(x: EvsWork): void {
   enterGather(x, 'TokenLostInCommit')
 }
 
-/** spec/totem/evs/gather.mu:16 */
+/** spec/totem/evs/gather.mu */
 function onTokenLostInRecovery(x: EvsWork): void {
   restoreOldRing(x)
   enterGather(x, 'TokenLostInRecovery')
 }
 
-/** spec/totem/evs/gather.mu:28 */
+/** spec/totem/evs/gather.mu */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
   if (!x.asked(188, isRep(x))) return x.refuse(188) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
-/** spec/totem/evs/gather.mu:35 */
+/** spec/totem/evs/gather.mu */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
   if (!x.asked(189, !same(theirs, state.ring))) return x.refuse(189) // it announces this node's own ring
@@ -804,7 +798,7 @@ function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, p
   enterGather(x, 'MergeInOperational')
 }
 
-/** spec/totem/evs/gather.mu:41 */
+/** spec/totem/evs/gather.mu */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
   if (!x.asked(191, !same(theirs, state.ring))) return x.refuse(191) // it announces this node's own ring
@@ -813,19 +807,19 @@ function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: 
   enterGather(x, 'MergeInGather')
 }
 
-/** spec/totem/evs/gather.mu:70 */
+/** spec/totem/evs/gather.mu */
 function onJoinAgain(x: EvsWork): void {
   const { config } = x
   sendJoin(x)
   x.arm(joinAgain, config.join)
 }
 
-/** spec/totem/evs/gather.mu:77 */
+/** spec/totem/evs/gather.mu */
 function onConsensusLost(x: EvsWork): void {
   consensusExpired(x)
 }
 
-/** spec/totem/evs/gather.mu:92 */
+/** spec/totem/evs/gather.mu */
 function onJoinInOperational(
   x: EvsWork,
   { proc: theirs, failed: accused, ringSeq, leaving }: Join,
@@ -842,14 +836,14 @@ function onJoinInOperational(
   }
 }
 
-/** spec/totem/evs/gather.mu:100 */
+/** spec/totem/evs/gather.mu */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
   state.heardSeq = x.wrote(198, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
-/** spec/totem/evs/gather.mu:105 */
+/** spec/totem/evs/gather.mu */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
   state.heardSeq = x.wrote(199, Math.max(state.heardSeq, ringSeq))
@@ -859,7 +853,7 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
   enterGather(x, 'JoinInCommit')
 }
 
-/** spec/totem/evs/gather.mu:112 */
+/** spec/totem/evs/gather.mu */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { config, state } = x
   state.heardSeq = x.wrote(201, Math.max(state.heardSeq, ringSeq))
@@ -874,7 +868,7 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
   enterGather(x, 'JoinInRecovery')
 }
 
-/** spec/totem/evs/commit.mu:54 */
+/** spec/totem/evs/commit.mu */
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
@@ -889,7 +883,7 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  * The second rotation, when all entries are present. Like corosync, the handler compares only the ring sequence number. Two
  * representatives may choose the same number, but a node commits only to a number above its ring's, and a token has all its entries
  * only after all its members have committed to it. Such a token with this number therefore belongs to this ring.
- * (spec/totem/evs/commit.mu:64)
+ * (spec/totem/evs/commit.mu)
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
@@ -901,7 +895,7 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 
 /**
  * After the second rotation the representative sends the first regular token, once. Like corosync, it does not check the ring id.
- * (spec/totem/evs/commit.mu:71)
+ * (spec/totem/evs/commit.mu)
  */
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
@@ -932,17 +926,14 @@ function onCommitTokenInRecovery(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs/reservation.mu:35 */
+/** spec/totem/evs/reservation.mu */
 function onSaveEnded(x: EvsWork, { owner, number: number2 }: SaveEnded): void {
   const { state } = x
   if (!x.asked(215, owner === 'Evs')) return x.refuse(215) // another machine waits for it
   state.reserved = x.wrote(216, Math.min(number2, state.stored))
 }
 
-/**
- * A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
- * (spec/totem/evs.mu:416)
- */
+/** A node that shuts down lists itself as failed, so that the others need not wait for a timeout. */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
   releaseReservation(x)
@@ -960,7 +951,7 @@ function onLeave(x: EvsWork): void {
 
 /**
  * Drops the token and proposes the same members. Recovery completes the delivery of the old ring's messages. The causes of Gather are
- * those of corosync, so this node reports the one that the others will. (spec/totem/evs.mu:260)
+ * those of corosync, so this node reports the one that the others will.
  */
 function renew(x: EvsWork): void {
   const { state } = x
@@ -970,7 +961,6 @@ function renew(x: EvsWork): void {
 
 /**
  * Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
- * (spec/totem/evs.mu:271)
  */
 function detectIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
@@ -990,7 +980,6 @@ function detectIdle(x: EvsWork, seq: number): void {
 
 /**
  * Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
- * (spec/totem/evs.mu:294)
  */
 function release(x: EvsWork, upTo: number): void {
   const { state } = x
@@ -1000,7 +989,6 @@ function release(x: EvsWork, upTo: number): void {
   state.released = x.wrote(8, edge)
 }
 
-/** spec/totem/evs.mu:301 */
 function retransmit(x: EvsWork, seq: number): void {
   const { config, state } = x
   const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '302:39') : valueAt(state.store, seq, '302:63')
@@ -1009,7 +997,6 @@ function retransmit(x: EvsWork, seq: number): void {
 
 /**
  * Appends this node's retransmission requests to the token's, up to 30 in all. It waits `missCount` visits, as a message may be late.
- * (spec/totem/evs.mu:307)
  */
 function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
   const { config, state } = x
@@ -1029,7 +1016,7 @@ function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List
   return asked
 }
 
-/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:321) */
+/** Numbers and sends up to `allowed` queued messages, and returns their count. */
 function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const { config, self, state } = x
   const bodies = take(state.phase === 'Recovery' ? state.owed : state.waiting ? state.urgent : state.queue, allowed)
@@ -1061,7 +1048,6 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   return count
 }
 
-/** spec/totem/evs.mu:346 */
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
@@ -1075,7 +1061,6 @@ function updateAru(x: EvsWork): void {
 
 /**
  * Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
- * (spec/totem/evs.mu:354)
  */
 function countRotation(x: EvsWork, token: Token): Token {
   const { state } = x
@@ -1107,7 +1092,6 @@ function countRotation(x: EvsWork, token: Token): Token {
   return t
 }
 
-/** spec/totem/evs.mu:375 */
 function sendSaved(x: EvsWork): void {
   const { self, state } = x
   const saved = state.saved
@@ -1122,7 +1106,7 @@ function sendSaved(x: EvsWork): void {
   }
 }
 
-/** spec/totem/evs/delivery.mu:46 */
+/** spec/totem/evs/delivery.mu */
 function storeMessage(x: EvsWork, m: Mcasted): void {
   const { state } = x
   if (x.asked(
@@ -1140,7 +1124,7 @@ function storeMessage(x: EvsWork, m: Mcasted): void {
 
 /**
  * Delivers messages in order, up to the first gap or the first safe message that some member may still lack.
- * (spec/totem/evs/delivery.mu:55)
+ * (spec/totem/evs/delivery.mu)
  */
 function deliver(x: EvsWork): void {
   const { state } = x
@@ -1160,7 +1144,7 @@ function deliver(x: EvsWork): void {
   }
 }
 
-/** spec/totem/evs/delivery.mu:62 */
+/** spec/totem/evs/delivery.mu */
 function deliverMessage(x: EvsWork, m: Mcasted): void {
   if (!x.asked(43, m.body.kind !== 'Old')) return // an encapsulated message of an old ring is not delivered
   x.emit(Delivered$({ kind: 'Delivered', of: m }))
@@ -1168,7 +1152,7 @@ function deliverMessage(x: EvsWork, m: Mcasted): void {
 
 /**
  * Asks the representative to release a held token, because this node has a message to send. As in corosync, it runs in any phase.
- * (spec/totem/evs/delivery.mu:91)
+ * (spec/totem/evs/delivery.mu)
  */
 function cancelHold(x: EvsWork): void {
   const { config, state } = x
@@ -1179,7 +1163,7 @@ function cancelHold(x: EvsWork): void {
 
 /**
  * Restores the old ring's counters after an interrupted recovery. The node keeps the new ring id.
- * (spec/totem/evs/gather.mu:22)
+ * (spec/totem/evs/gather.mu)
  */
 function restoreOldRing(x: EvsWork): void {
   const { state } = x
@@ -1190,7 +1174,7 @@ function restoreOldRing(x: EvsWork): void {
 
 /**
  * Every transition to Gather calls this routine. It keeps `proc` and `failed`, which are reset when a ring is installed.
- * (spec/totem/evs/gather.mu:51)
+ * (spec/totem/evs/gather.mu)
  */
 function enterGather(x: EvsWork, cause: Cause): void {
   const { config, self, state } = x
@@ -1209,7 +1193,7 @@ function enterGather(x: EvsWork, cause: Cause): void {
 
 /**
  * Sends the join to the whole nodelist, including this node: a lone node reaches consensus by receiving its own join.
- * (spec/totem/evs/gather.mu:66)
+ * (spec/totem/evs/gather.mu)
  */
 function sendJoin(x: EvsWork): void {
   const { config, state } = x
@@ -1221,7 +1205,7 @@ function sendJoin(x: EvsWork): void {
 
 /**
  * Marks the nodes that did not agree in time as failed. If all agreed, the representative's commit token has not arrived.
- * (spec/totem/evs/gather.mu:82)
+ * (spec/totem/evs/gather.mu)
  */
 function consensusExpired(x: EvsWork): void {
   const { config, self, state } = x
@@ -1236,7 +1220,7 @@ function consensusExpired(x: EvsWork): void {
 
 /**
  * Records that the sender agrees, or merges its sets into this node's, or ignores the join. The routine may enter Commit, but a
- * caller in Commit or Recovery enters Gather afterwards regardless. (spec/totem/evs/gather.mu:128)
+ * caller in Commit or Recovery enters Gather afterwards regardless. (spec/totem/evs/gather.mu)
  */
 function processJoin(
   x: EvsWork,
@@ -1281,7 +1265,7 @@ function processJoin(
 
 /**
  * The representative creates the commit token. As in corosync, the ring sequence number rises by four.
- * (spec/totem/evs/commit.mu:12)
+ * (spec/totem/evs/commit.mu)
  */
 function startCommit(x: EvsWork): void {
   const { self, state } = x
@@ -1307,7 +1291,7 @@ function startCommit(x: EvsWork): void {
 /**
  * Saves the old ring's id if it is not saved yet, adds this node's entry, adopts the new ring id, writes its sequence number to
  * disk (`stored`), and forwards the token. An entry's `received` means that the member lacks no message of its old ring.
- * (spec/totem/evs/commit.mu:21)
+ * (spec/totem/evs/commit.mu)
  */
 function enterCommit(x: EvsWork, c: CommitToken): void {
   const { config, state } = x
@@ -1362,7 +1346,7 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
 
 /**
  * If a member of the transitional configuration lacks messages, queues all old messages above the lowest aru for retransmission.
- * (spec/totem/evs/recovery.mu:13)
+ * (spec/totem/evs/recovery.mu)
  */
 function enterRecovery(x: EvsWork, c: CommitToken): void {
   const { config, self, state } = x
@@ -1423,7 +1407,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
 /**
  * Installs the ring. Extended virtual synchrony prescribes this order of delivery: the remaining messages of the old regular
  * configuration, the transitional configuration, the messages that only its members can deliver, the new regular configuration.
- * (spec/totem/evs/recovery.mu:44)
+ * (spec/totem/evs/recovery.mu)
  */
 function enterOperational(x: EvsWork): void {
   const { state } = x
@@ -1499,7 +1483,7 @@ function enterOperational(x: EvsWork): void {
   state.lastAru = x.wrote(123, 0)
 }
 
-/** The runtime saves the first step before it performs any effect. (spec/totem/evs/reservation.mu:24) */
+/** The runtime saves the first step before it performs any effect. (spec/totem/evs/reservation.mu) */
 function reserveAtStart(x: EvsWork): void {
   const { config, state } = x
   if (!x.asked(124, config.reserve > 0)) return // each ring is saved before it is used
@@ -1507,7 +1491,7 @@ function reserveAtStart(x: EvsWork): void {
   state.reserved = x.wrote(126, state.stored)
 }
 
-/** spec/totem/evs/reservation.mu:30 */
+/** spec/totem/evs/reservation.mu */
 function reserve(x: EvsWork, seq: number): void {
   const { state } = x
   if (!x.asked(127, reservationFor(x, seq) > state.stored)) return // these numbers are reserved
@@ -1515,7 +1499,7 @@ function reserve(x: EvsWork, seq: number): void {
   x.emit(AwaitSave$({ kind: 'AwaitSave', owner: 'Evs', number: state.stored }))
 }
 
-/** After an orderly stop, the ring numbers continue without a jump. (spec/totem/evs/reservation.mu:41) */
+/** After an orderly stop, the ring numbers continue without a jump. (spec/totem/evs/reservation.mu) */
 function releaseReservation(x: EvsWork): void {
   const { config, state } = x
   if (!x.asked(129, config.reserve > 0)) return // nothing is reserved
@@ -1523,24 +1507,21 @@ function releaseReservation(x: EvsWork): void {
   state.reserved = x.wrote(131, Math.min(state.reserved, state.stored))
 }
 
-/** Returns the members that the next ring would have. (spec/totem/evs.mu:178) */
+/** Returns the members that the next ring would have. */
 function candidates({ state }: EvsReading): SortedSet<NodeId> {
   return without(state.proc, state.failed)
 }
 
-/** spec/totem/evs.mu:179 */
 function isRep({ self, state }: EvsReading): boolean {
   return state.ring.rep === self
 }
 
-/** spec/totem/evs.mu:180 */
 function hasMessage({ state }: EvsReading, seq: number): boolean {
   return state.phase === 'Recovery' ? has(state.fresh, seq) : has(state.store, seq)
 }
 
 /**
  * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
- * (spec/totem/evs.mu:285)
  */
 function sendAllowance({ config, state }: EvsReading, token: Token, queued: number): number {
   const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '286:44')), 0)
@@ -1554,7 +1535,7 @@ function sendAllowance({ config, state }: EvsReading, token: Token, queued: numb
 
 /**
  * Appends an entry. Among members of the same old ring, it clears `received` for each whose aru is below the highest.
- * (spec/totem/evs/commit.mu:48)
+ * (spec/totem/evs/commit.mu)
  */
 function withEntry(entries: List<Entry>, mine: Entry): List<Entry> {
   const all = append(entries, mine)
@@ -1571,7 +1552,7 @@ function withEntry(entries: List<Entry>, mine: Entry): List<Entry> {
 
 /**
  * Returns the transitional membership: the members of the new ring that come directly from this node's old ring.
- * (spec/totem/evs/recovery.mu:9)
+ * (spec/totem/evs/recovery.mu)
  */
 function moved({ state }: EvsReading): SortedSet<NodeId> {
   return setOf<NodeId>(
@@ -1588,7 +1569,7 @@ function moved({ state }: EvsReading): SortedSet<NodeId> {
   )
 }
 
-/** spec/totem/evs/reservation.mu:20 */
+/** spec/totem/evs/reservation.mu */
 function reservationFor({ config, self }: EvsGiven, seq: number): number {
   return int(
     seq + int(config.reserve * size(only(config.peers, n => n >= self)), 'spec/totem/evs/reservation.mu:20:44'),
@@ -1596,7 +1577,7 @@ function reservationFor({ config, self }: EvsGiven, seq: number): number {
   )
 }
 
-/** spec/totem/evs/reservation.mu:21 */
+/** spec/totem/evs/reservation.mu */
 function mayCreate({ config, state }: EvsReading, seq: number): boolean {
   return config.reserve === 0 || seq <= state.reserved
 }
@@ -1926,7 +1907,6 @@ const rules: Rules<EvsConfig, EvsState> = {
   draft: (before, write) => produce<EvsState, Open<EvsState>>(before, write),
 }
 
-/** spec/totem/evs.mu:50 */
 export const Evs: Machine<EvsConfig, EvsState, {
   hears: RenewRing | Send | SendTogether | SyncDone | SaveEnded | Leave,
   emits: RingExhausted | Sequenced | Delivered | GatherEntered | Moved | Installed | AwaitSave,
@@ -1935,7 +1915,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '6fb23a2ed9fb687d85f2bc72ef159b4184912b0ad0ca79f262e290c6b0ca2b7e',
+  hash: $hashes['totem/evs.Evs'],
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

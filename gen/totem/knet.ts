@@ -41,6 +41,7 @@ import {
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 
 /**
  * The links below a ring, compatible on the wire with kronosnet (libknet 1.x). `Links` tracks which links are up, chooses links for
@@ -65,13 +66,10 @@ import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 const file = 'spec/totem/knet.mu'
 const { delay, div, int, itemAt, maxOf, min, mod, valueAt } = partialOps(file)
 
-/** One link to one peer. (spec/totem/knet.mu:20) */
+/** One link to one peer. */
 export type Path = Rec & { readonly peer: NodeId; readonly link: number }
 
-/**
- * A link comes up after `pongCount` + 1 pongs. `leastMtu` and `mostMtu` are sizes of IP packets, in bytes.
- * (spec/totem/knet.mu:23)
- */
+/** A link comes up after `pongCount` + 1 pongs. `leastMtu` and `mostMtu` are sizes of IP packets, in bytes. */
 export type LinkOptions = Rec & {
   readonly priority: number
   readonly interval: number
@@ -81,19 +79,17 @@ export type LinkOptions = Rec & {
   readonly mostMtu: number
 }
 
-/** Which of the links that are up a message takes: the best one, all, or each in turn. (spec/totem/knet.mu:26) */
+/** Which of the links that are up a message takes: the best one, all, or each in turn. */
 export type LinkMode = 'Passive' | 'Active' | 'RoundRobin'
 
-/** The reason for discarding a frame. (spec/totem/knet.mu:29) */
+/** The reason for discarding a frame. */
 export type Discard = 'Duplicate' | 'StalePong' | 'Unreachable'
 
 /**
  * Down: send a message to these peers. `Carry` answers with its sequence number, its paths and the peers that need udpu instead.
- * (spec/totem/knet.mu:32)
  */
 export type Submit = Rec & { readonly kind: 'Submit'; readonly receivers: SortedSet<NodeId> }
 
-/** spec/totem/knet.mu:33 */
 export type Carry = Rec & {
   readonly kind: 'Carry'
   readonly seq: number
@@ -101,25 +97,21 @@ export type Carry = Rec & {
   readonly overUdpu: SortedSet<NodeId>
 }
 
-/** Up: a whole message. It is `Accepted` or `Discarded`. (spec/totem/knet.mu:35) */
+/** Up: a whole message. It is `Accepted` or `Discarded`. */
 export type GotData = Rec & { readonly kind: 'GotData'; readonly path: Path; readonly seq: number }
 
-/** spec/totem/knet.mu:36 */
 export type Accepted = Rec & { readonly kind: 'Accepted' }
 
-/** spec/totem/knet.mu:37 */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly reason: Discard }
 
 /**
  * Up: a udpu message, which has no knet frame. Earlier releases of Muster send these regardless of their configuration.
- * (spec/totem/knet.mu:39)
  */
 export type GotUdpu = Rec & { readonly kind: 'GotUdpu'; readonly peer: NodeId }
 
 /**
  * `stamp` rises from ping to ping, and comes back in the pong. `seq` is the number of the sender's last message, or 0.
  * `timed` marks a ping that a timer caused, as opposed to one that follows every `stride` messages.
- * (spec/totem/knet.mu:43)
  */
 export type SendPing = Rec & {
   readonly kind: 'SendPing'
@@ -129,7 +121,6 @@ export type SendPing = Rec & {
   readonly timed: boolean
 }
 
-/** spec/totem/knet.mu:44 */
 export type GotPing = Rec & {
   readonly kind: 'GotPing'
   readonly path: Path
@@ -137,66 +128,50 @@ export type GotPing = Rec & {
   readonly seq: number
 }
 
-/** spec/totem/knet.mu:45 */
 export type SendPong = Rec & { readonly kind: 'SendPong'; readonly path: Path; readonly stamp: number }
 
-/** spec/totem/knet.mu:46 */
 export type GotPong = Rec & { readonly kind: 'GotPong'; readonly path: Path; readonly stamp: number }
 
-/** Down: the host has configured other peers, links or options. (spec/totem/knet.mu:49) */
+/** Down: the host has configured other peers, links or options. */
 export type Relinked = Rec & { readonly kind: 'Relinked' }
 
-/** spec/totem/knet.mu:50 */
 export type LinkUp = Rec & { readonly kind: 'LinkUp'; readonly path: Path }
 
-/** spec/totem/knet.mu:51 */
 export type LinkDown = Rec & { readonly kind: 'LinkDown'; readonly path: Path }
 
-/**
- * Output: the peer has restarted its numbering, so the host must discard its earlier fragments.
- * (spec/totem/knet.mu:53)
- */
+/** Output: the peer has restarted its numbering, so the host must discard its earlier fragments. */
 export type Renumbered = Rec & { readonly kind: 'Renumbered'; readonly peer: NodeId }
 
 /**
  * An inclusive range of sequence numbers that were not received. Most never arrive, since a sender has one counter for all its peers.
- * (spec/totem/knet.mu:58)
  */
 export type Gap = Rec & { readonly low: number; readonly high: number }
 
 /**
  * All numbers up to `newest` were received, except for the gaps. Unlike the numbers on the wire, these do not wrap.
- * (spec/totem/knet.mu:60)
  */
 export type Seen = Rec & { readonly newest: number; readonly gaps: List<Gap> }
 
-/**
- * Only a pong with a stamp above `answered` counts. `misses` counts the timeouts since the last pong.
- * (spec/totem/knet.mu:88)
- */
+/** Only a pong with a stamp above `answered` counts. `misses` counts the timeouts since the last pong. */
 export type Health = Rec & { readonly pongs: number; readonly answered: number; readonly misses: number }
 
-/** The contents of a peer's latest ping. (spec/totem/knet.mu:91) */
+/** The contents of a peer's latest ping. */
 export type Heartbeat = Rec & { readonly stamp: number; readonly seq: number }
 
-/** `bytes` is the size of the whole IP packet. (spec/totem/knet.mu:313) */
+/** `bytes` is the size of the whole IP packet. */
 export type SendProbe = Rec & { readonly kind: 'SendProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:314 */
 export type GotProbe = Rec & { readonly kind: 'GotProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:315 */
 export type SendProbeReply = Rec & { readonly kind: 'SendProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** spec/totem/knet.mu:316 */
 export type GotProbeReply = Rec & { readonly kind: 'GotProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** Output: a search has ended with a different MTU. (spec/totem/knet.mu:318) */
+/** Output: a search has ended with a different MTU. */
 export type MtuChanged = Rec & { readonly kind: 'MtuChanged'; readonly path: Path; readonly bytes: number }
 
 /**
  * A binary search: size `good` passes, `bad` does not, and `trying` is being probed. `before` was the MTU when the search began.
- * (spec/totem/knet.mu:321)
  */
 export type Search = Rec & {
   readonly good: number
@@ -207,20 +182,16 @@ export type Search = Rec & {
 
 /**
  * Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
- * (spec/totem/knet.mu:385)
  */
 export type KeyLoaded = Rec & { readonly kind: 'KeyLoaded' }
 
-/**
- * Down: a message on the ring has announced that every member has loaded the new generation.
- * (spec/totem/knet.mu:387)
- */
+/** Down: a message on the ring has announced that every member has loaded the new generation. */
 export type KeyActivated = Rec & { readonly kind: 'KeyActivated' }
 
-/** Up: a peer's frame was decrypted with this generation. (spec/totem/knet.mu:389) */
+/** Up: a peer's frame was decrypted with this generation. */
 export type KeyUsed = Rec & { readonly kind: 'KeyUsed'; readonly peer: NodeId; readonly generation: number }
 
-/** Output: from now on the host decrypts only with the newest generation. (spec/totem/knet.mu:391) */
+/** Output: from now on the host decrypts only with the newest generation. */
 export type KeysRetired = Rec & { readonly kind: 'KeysRetired' }
 
 export const PathShape: RecordShape = {
@@ -478,10 +449,7 @@ const KeysRetired$ = maker<KeysRetired>('kind')
 /** At least this many gaps are kept. A late message from a dropped gap is treated as a duplicate. */
 export const mostGaps: number = 64
 
-/**
- * How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind.
- * (spec/totem/knet.mu:66)
- */
+/** How far `seq` is ahead of `base` on a circle of `numbers`; negative when it is behind. */
 export function ahead(seq: number, base: number, numbers: number): number {
   return int(
     mod(int(int(seq - base, '66:53') + div(numbers, 2, '66:66'), '66:53'), numbers, '66:52') - div(numbers, 2, '66:95'),
@@ -489,17 +457,15 @@ export function ahead(seq: number, base: number, numbers: number): number {
   )
 }
 
-/** spec/totem/knet.mu:68 */
 export function isNew(seen: Seen, n: number): boolean {
   return n > seen.newest || seen.gaps.items.some(gap => gap.low <= n && n <= gap.high)
 }
 
-/** spec/totem/knet.mu:70 */
 export function newestGaps(gaps: List<Gap>): List<Gap> {
   return size(gaps) > int(2 * mostGaps, '71:19') ? drop(gaps, int(size(gaps) - mostGaps, '71:48')) : gaps
 }
 
-/** Advances the window to `n`, and records all numbers passed as a gap. (spec/totem/knet.mu:74) */
+/** Advances the window to `n`, and records all numbers passed as a gap. */
 export function withGapUpTo(seen: Seen, n: number): Seen {
   return Seen$({
     newest: n,
@@ -507,7 +473,7 @@ export function withGapUpTo(seen: Seen, n: number): Seen {
   })
 }
 
-/** Records the receipt of the new number `n`. (spec/totem/knet.mu:77) */
+/** Records the receipt of the new number `n`. */
 export function withReceived(seen: Seen, n: number): Seen {
   if (n === int(seen.newest + 1, '78:11')) {
     return alter(seen, { newest: n })
@@ -634,7 +600,6 @@ function reactOfLinks(name: string): Reaction<LinksWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:149 */
 function onStart(x: LinksWork): void {
   const { config, state } = x
   state.born = x.wrote(7, state.clock)
@@ -643,17 +608,13 @@ function onStart(x: LinksWork): void {
   }
 }
 
-/** spec/totem/knet.mu:153 */
 function onBeat(x: LinksWork, { link }: Beat): void {
   const { config } = x
   if (!x.asked(8, has(config.links, link))) return x.refuse(8) // the link was removed
   heartbeat(x, link)
 }
 
-/**
- * A removed link is no longer pinged, so no timeout would take it down. This handler does.
- * (spec/totem/knet.mu:163)
- */
+/** A removed link is no longer pinged, so no timeout would take it down. This handler does. */
 function onRelinked(x: LinksWork): void {
   const { config, state } = x
   state.health = x.wrote(9, keepPairs(state.health, (path, known) => isConfigured(x, path)))
@@ -671,7 +632,6 @@ function onRelinked(x: LinksWork): void {
   }
 }
 
-/** spec/totem/knet.mu:184 */
 function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
   const { config, state } = x
   const before2 = healthOf(x, path)
@@ -694,7 +654,6 @@ function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
   }
 }
 
-/** spec/totem/knet.mu:196 */
 function onPong(x: LinksWork, { path }: Pong): void {
   const { config, state } = x
   if (!x.asked(16, isConfigured(x, path))) return x.refuse(16) // the link or the peer was removed
@@ -715,7 +674,6 @@ function onPong(x: LinksWork, { path }: Pong): void {
   }
 }
 
-/** spec/totem/knet.mu:225 */
 function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   const { config, state } = x
   x.emit(SendPong$({ kind: 'SendPong', path, stamp }))
@@ -765,7 +723,6 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   )
 }
 
-/** spec/totem/knet.mu:263 */
 function onSubmit(x: LinksWork, { receivers }: Submit): void {
   const { config, state } = x
   let paths: List<Path> = List.of<Path>()
@@ -791,7 +748,6 @@ function onSubmit(x: LinksWork, { receivers }: Submit): void {
   }
 }
 
-/** spec/totem/knet.mu:282 */
 function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   const { config, state } = x
   const peer = path.peer
@@ -823,7 +779,6 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
 
 /**
  * A node uses udpu only towards a peer that used it first, because corosync would log each such datagram as an error.
- * (spec/totem/knet.mu:303)
  */
 function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
   const { state } = x
@@ -832,14 +787,12 @@ function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
   x.emit(Accepted$({ kind: 'Accepted' }))
 }
 
-/** spec/totem/knet.mu:157 */
 function heartbeat(x: LinksWork, link: number): void {
   const { config } = x
   pingAll(x, link, true)
   x.arm(beat(link), delay(valueAt(config.links, link, '159:24').interval, '159:5'))
 }
 
-/** spec/totem/knet.mu:175 */
 function pingAll(x: LinksWork, link: number, timed: boolean): void {
   const { config } = x
   for (const peer of config.peers.items) {
@@ -847,7 +800,6 @@ function pingAll(x: LinksWork, link: number, timed: boolean): void {
   }
 }
 
-/** spec/totem/knet.mu:178 */
 function ping(x: LinksWork, path: Path, timed: boolean): void {
   const { config, state } = x
   state.clock = x.wrote(0, int(state.clock + 1, '179:14'))
@@ -857,7 +809,6 @@ function ping(x: LinksWork, path: Path, timed: boolean): void {
   }
 }
 
-/** spec/totem/knet.mu:213 */
 function markUp(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(2, !isUp(x, path))) return // it is up already
@@ -867,7 +818,6 @@ function markUp(x: LinksWork, path: Path): void {
   x.emit(LinkUp$({ kind: 'LinkUp', path }))
 }
 
-/** spec/totem/knet.mu:219 */
 function markDown(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(5, isUp(x, path))) return // it is down already
@@ -881,7 +831,7 @@ function markDown(x: LinksWork, path: Path): void {
 
 /**
  * Returns the wait for one pong. It counts from the ping, not from the last pong, so that a node that was itself delayed does not
- * take the link down. (spec/totem/knet.mu:140)
+ * take the link down.
  */
 function pongTimeout({ config }: LinksGiven, options: LinkOptions): number {
   return div(
@@ -891,30 +841,23 @@ function pongTimeout({ config }: LinksGiven, options: LinkOptions): number {
   )
 }
 
-/** spec/totem/knet.mu:142 */
 function healthOf({ state }: LinksReading, path: Path): Health {
   return get(state.health, path) ?? Health$({ pongs: 0, answered: state.born, misses: 0 })
 }
 
-/** spec/totem/knet.mu:143 */
 function linksTo({ state }: LinksReading, peer: NodeId): List<number> {
   return get(state.usable, peer) ?? List.of<number>()
 }
 
-/** spec/totem/knet.mu:144 */
 function isUp(x: LinksReading, path: Path): boolean {
   return includes(linksTo(x, path.peer), path.link)
 }
 
-/** spec/totem/knet.mu:145 */
 function isConfigured({ config }: LinksGiven, path: Path): boolean {
   return has(config.peers, path.peer) && has(config.links, path.link)
 }
 
-/**
- * Sorts links by descending priority, then by ascending number. Link numbers are below 8.
- * (spec/totem/knet.mu:147)
- */
+/** Sorts links by descending priority, then by ascending number. Link numbers are below 8. */
 function ranked({ config }: LinksGiven, links: List<number>): List<number> {
   return new List<number>(
     sortBy(
@@ -924,19 +867,17 @@ function ranked({ config }: LinksGiven, links: List<number>): List<number> {
   )
 }
 
-/** spec/totem/knet.mu:248 */
 function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
   return ahead(theirs, valueAt(state.windows, peer, '248:57').newest, config.numbers)
 }
 
-/** spec/totem/knet.mu:250 */
 function isStillBehind({ config, state }: LinksReading, peer: NodeId, theirs: number): boolean {
   return has(state.overtaking, peer) && ahead(theirs, valueAt(state.overtaking, peer, '251:42'), config.numbers) < 0
 }
 
 /**
  * Frames carry no incarnation number, so a restart is detected by a sequence number that went backwards: from that of the previous
- * ping, or from that of a message which is too old to have overtaken this ping. (spec/totem/knet.mu:255)
+ * ping, or from that of a message which is too old to have overtaken this ping.
  */
 function hasRestarted(x: LinksReading, peer: NodeId, theirs: number): boolean {
   const { config, state } = x
@@ -1050,7 +991,6 @@ const rulesOfLinks: Rules<LinksConfig, LinksState> = {
   draft: (before, write) => produce<LinksState, Open<LinksState>>(before, write),
 }
 
-/** spec/totem/knet.mu:93 */
 export const Links: Machine<LinksConfig, LinksState, {
   hears: Relinked | GotPong | GotPing | Submit | GotData | GotUdpu,
   emits: SendPing | LinkUp | LinkDown | Discarded | SendPong | Renumbered | Carry | Accepted,
@@ -1059,7 +999,7 @@ export const Links: Machine<LinksConfig, LinksState, {
   kind: 'machine',
   name: 'Links',
   module: 'totem/knet',
-  hash: '0583651a45ff805e6063c188ced1edfc36bd65f66a432201ca3c30f1a5a25d9b',
+  hash: $hashes['totem/knet.Links'],
   config: settingsOfLinks.fields,
   phases: [],
   state: rulesOfLinks.state,
@@ -1143,19 +1083,16 @@ function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:337 */
 function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
   const { config, state } = x
   state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '338:18').leastMtu))
   begin(x, path)
 }
 
-/** spec/totem/knet.mu:341 */
 function onAgain(x: PathMtuWork, { path }: Again): void {
   begin(x, path)
 }
 
-/** spec/totem/knet.mu:342 */
 function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   const { state } = x
   state.mtu = x.wrote(5, dropKeys(state.mtu, setOf<Path>([path])))
@@ -1164,12 +1101,10 @@ function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   x.cancel(again(path))
 }
 
-/** spec/totem/knet.mu:349 */
 function onGotProbe(x: PathMtuWork, { path, bytes }: GotProbe): void {
   x.emit(SendProbeReply$({ kind: 'SendProbeReply', path, bytes }))
 }
 
-/** spec/totem/knet.mu:350 */
 function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
   const { state } = x
   // no probe of this size is under way
@@ -1182,7 +1117,6 @@ function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
   narrow(x, path, alter(valueAt(state.searches, path, '354:18'), { good: bytes }))
 }
 
-/** spec/totem/knet.mu:356 */
 function onReply(x: PathMtuWork, { path }: Reply): void {
   const { state } = x
   const search = valueAt(state.searches, path, '357:18')
@@ -1192,7 +1126,6 @@ function onReply(x: PathMtuWork, { path }: Reply): void {
   narrow(x, path, alter(search, { bad: search.trying }))
 }
 
-/** spec/totem/knet.mu:362 */
 function begin(x: PathMtuWork, path: Path): void {
   const { config, state } = x
   const options = valueAt(config.links, path.link, '363:19')
@@ -1208,7 +1141,6 @@ function begin(x: PathMtuWork, path: Path): void {
   )
 }
 
-/** spec/totem/knet.mu:366 */
 function narrow(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
   if (x.asked(0, int(search.bad - search.good, '367:8') > 1)) {
@@ -1222,7 +1154,6 @@ function narrow(x: PathMtuWork, path: Path, search: Search): void {
   }
 }
 
-/** spec/totem/knet.mu:375 */
 function probe(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
   state.searches = x.wrote(3, put(state.searches, path, search))
@@ -1267,7 +1198,6 @@ const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
 
 /**
  * Probes the largest size first, and then bisects. Each path has its own search, so an unresponsive path delays no other.
- * (spec/totem/knet.mu:324)
  */
 export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
   hears: LinkUp | LinkDown | GotProbe | GotProbeReply,
@@ -1277,7 +1207,7 @@ export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
   kind: 'machine',
   name: 'PathMtu',
   module: 'totem/knet',
-  hash: 'b290b45fcc8d857b358915bfe3ab3587ef0844f8e271b2c4eb40442acbaf15e5',
+  hash: $hashes['totem/knet.PathMtu'],
   config: settingsOfPathMtu.fields,
   phases: [],
   state: rulesOfPathMtu.state,
@@ -1352,28 +1282,24 @@ function reactOfRekeying(name: string): Reaction<RekeyingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/knet.mu:411 */
 function onLinkUpOfRekeying(x: RekeyingWork, { path }: LinkUp): void {
   const { state } = x
   state.paths = x.wrote(3, union(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/totem/knet.mu:415 */
 function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
   const { state } = x
   state.paths = x.wrote(4, without(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/totem/knet.mu:419 */
 function onKeyLoaded(x: RekeyingWork): void {
   const { state } = x
   state.newest = x.wrote(5, int(state.newest + 1, '420:15'))
   review(x)
 }
 
-/** spec/totem/knet.mu:423 */
 function onKeyActivated(x: RekeyingWork): void {
   const { state } = x
   if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // no new key was loaded
@@ -1384,7 +1310,6 @@ function onKeyActivated(x: RekeyingWork): void {
   review(x)
 }
 
-/** spec/totem/knet.mu:428 */
 function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   const { state } = x
   // the peer already uses this generation or a later one
@@ -1393,7 +1318,6 @@ function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   review(x)
 }
 
-/** spec/totem/knet.mu:438 */
 function onLinger(x: RekeyingWork): void {
   const { state } = x
   state.oldest = x.wrote(10, state.newest)
@@ -1401,7 +1325,6 @@ function onLinger(x: RekeyingWork): void {
   x.emit(KeysRetired$({ kind: 'KeysRetired' }))
 }
 
-/** spec/totem/knet.mu:434 */
 function review(x: RekeyingWork): void {
   const { config, state } = x
   if (!x.asked(0, state.oldest < state.newest)) return // there is one generation
@@ -1412,7 +1335,6 @@ function review(x: RekeyingWork): void {
   }
 }
 
-/** spec/totem/knet.mu:409 */
 function allFollow({ state }: RekeyingReading): boolean {
   return state.paths.items.every(path => get(state.using, path.peer) === state.newest)
 }
@@ -1457,7 +1379,6 @@ const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
 /**
  * Nodes load a new key one by one. The host encrypts for each peer with the newest generation that the peer has used, and also pings
  * with the newest generation of all. Older generations are retired once no reachable peer needs them.
- * (spec/totem/knet.mu:395)
  */
 export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
   hears: LinkUp | LinkDown | KeyLoaded | KeyActivated | KeyUsed,
@@ -1467,7 +1388,7 @@ export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
   kind: 'machine',
   name: 'Rekeying',
   module: 'totem/knet',
-  hash: 'acc8c65ac76c5e7e08ff5b6d9e26ff264f5a0f05ebd52c40b7b7d788236c8e56',
+  hash: $hashes['totem/knet.Rekeying'],
   config: settingsOfRekeying.fields,
   phases: [],
   state: rulesOfRekeying.state,

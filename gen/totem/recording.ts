@@ -12,7 +12,7 @@ import type { Rec } from '../../src/core/value.ts'
 
 /**
  * The node may have taken, or may yet take, steps that no trace has. A monitor must forget what those could change. One that does
- * not handle this signal is not checked beyond a gap. (spec/totem/recording.mu:8)
+ * not handle this signal is not checked beyond a gap.
  */
 export type Unrecorded = Rec & { readonly kind: 'Unrecorded' }
 

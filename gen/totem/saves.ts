@@ -11,16 +11,12 @@ import type { Rec } from '../../src/core/value.ts'
  * saved before its effects.
  */
 
-/**
- * Asks the runtime for a `SaveEnded` once the present durable state of the machine `owner` is on disk.
- * (spec/totem/saves.mu:8)
- */
+/** Asks the runtime for a `SaveEnded` once the present durable state of the machine `owner` is on disk. */
 export type AwaitSave = Rec & { readonly kind: 'AwaitSave'; readonly owner: string; readonly number: number }
 
 /**
  * The answers for one owner come in order. `stored` is false if the disk is full, failing or hung. A request must then not be
  * acknowledged. All else continues, and a restart from that disk is like one from an old backup.
- * (spec/totem/saves.mu:11)
  */
 export type SaveEnded = Rec & {
   readonly kind: 'SaveEnded'

@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -52,31 +53,25 @@ import {
 const file = 'spec/totem/sync.mu'
 const { itemAt } = partialOps(file)
 
-/** Up: this service must now multicast its state. (spec/totem/sync.mu:19) */
+/** Up: this service must now multicast its state. */
 export type Turn = Rec & { readonly kind: 'Turn'; readonly service: number }
 
 /**
  * Up: replaces `Turn` in an abstract membership that has no list of services. This member must now multicast its state.
- * (spec/totem/sync.mu:21)
  */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/**
- * Up: every member has finished this service's turn, so the service applies the state that it received.
- * (spec/totem/sync.mu:23)
- */
+/** Up: every member has finished this service's turn, so the service applies the state that it received. */
 export type Activate = Rec & { readonly kind: 'Activate'; readonly service: number }
 
 /**
  * Down: on this ring, the service's turn must not end before its `Release`. It has effect only until the service has handled `Turn`.
- * (spec/totem/sync.mu:25)
  */
 export type Hold = Rec & { readonly kind: 'Hold'; readonly service: number }
 
-/** spec/totem/sync.mu:26 */
 export type Release = Rec & { readonly kind: 'Release'; readonly service: number }
 
-/** Internal: the service has queued the messages of its turn. (spec/totem/sync.mu:28) */
+/** Internal: the service has queued the messages of its turn. */
 export type Said = Rec & { readonly kind: 'Said' }
 
 export const TurnShape: RecordShape = {
@@ -212,7 +207,6 @@ function react(name: string, phase: SyncPhase): Reaction<SyncWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/sync.mu:53 */
 function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   x.become(3, 'Building')
@@ -226,7 +220,6 @@ function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): voi
   }))
 }
 
-/** spec/totem/sync.mu:62 */
 function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { config, state } = x
   if (!x.asked(8, payload.kind === 'ServiceBuild')) return x.refuse(8) // no service has its turn yet
@@ -246,7 +239,6 @@ function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): voi
   } else {}
 }
 
-/** spec/totem/sync.mu:73 */
 function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (!x.asked(14, payload.kind === 'Barrier')) return x.refuse(14) // of a service
@@ -262,7 +254,7 @@ function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void
   } else {}
 }
 
-/** The barrier is queued after the service's own messages. (spec/totem/sync.mu:96) */
+/** The barrier is queued after the service's own messages. */
 function onSaid(x: SyncWork): void {
   const { state } = x
   // the service is not done yet
@@ -270,13 +262,11 @@ function onSaid(x: SyncWork): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Barrier$({ kind: 'Barrier', ring: state.ring }) }))
 }
 
-/** spec/totem/sync.mu:102 */
 function onHold(x: SyncWork, { service }: Hold): void {
   const { state } = x
   state.held = x.wrote(20, union(state.held, setOf<number>([service])))
 }
 
-/** spec/totem/sync.mu:103 */
 function onRelease(x: SyncWork, { service }: Release): void {
   const { state } = x
   if (!x.asked(21, has(state.held, service))) return x.refuse(21) // the service is not held
@@ -286,7 +276,6 @@ function onRelease(x: SyncWork, { service }: Release): void {
   }
 }
 
-/** spec/totem/sync.mu:84 */
 function next(x: SyncWork): void {
   const { state } = x
   state.done = x.wrote(0, emptySet<NodeId>())
@@ -355,7 +344,6 @@ const rules: Rules<SyncConfig, SyncState> = {
   draft: (before, write) => produce<SyncState, Open<SyncState>>(before, write),
 }
 
-/** spec/totem/sync.mu:30 */
 export const Sync: Machine<SyncConfig, SyncState, {
   hears: Regular | Deliver | Said | Hold | Release,
   emits: SyncDone | Turn | Said | Multicast | Activate,
@@ -364,7 +352,7 @@ export const Sync: Machine<SyncConfig, SyncState, {
   kind: 'machine',
   name: 'Sync',
   module: 'totem/sync',
-  hash: '0bdb9aacd0d09e31d41333a0b64fbd8e65aefd4e1ebb0230411b6ca27a758660',
+  hash: $hashes['totem/sync.Sync'],
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,

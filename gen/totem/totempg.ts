@@ -34,6 +34,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type DeliveriesStalled,
   DeliveriesStalledShape,
@@ -103,7 +104,7 @@ const { delay, int, itemAt, round, sum, unmatched } = partialOps(file)
 
 /**
  * A sender's partly received message: its fragments, their total size, and the continuation number that the next packet must have.
- * While `skipping`, the sender's packets are discarded. (spec/totem/totempg.mu:32)
+ * While `skipping`, the sender's packets are discarded.
  */
 export type Assembly = Rec & {
   readonly parts: List<Bytes>
@@ -114,7 +115,6 @@ export type Assembly = Rec & {
 
 /**
  * A packet whose last piece is complete: its pieces, its continuation number, and the size of the pieces with their length fields.
- * (spec/totem/totempg.mu:44)
  */
 export type Packed = Rec & { readonly pieces: List<Bytes>; readonly continues: number; readonly bytes: number }
 
@@ -162,48 +162,41 @@ const Regular$ = maker<Regular>('kind', 'ring', 'members')
 /** The largest message in bytes, including its group names. Reassembly discards a longer one. */
 export const maxMessageBytes: number = 1114112
 
-/** Encodes a service's message, preceded by its group names. (spec/totem/totempg.mu:22) */
+/** Encodes a service's message, preceded by its group names. */
 export function encoded(payload: Payload): Bytes {
   return external('totem/totempg.encoded', payload)
 }
 
-/**
- * Decodes a message. The list is empty if no service of this node knows the message.
- * (spec/totem/totempg.mu:24)
- */
+/** Decodes a message. The list is empty if no service of this node knows the message. */
 export function decoded(message: Bytes): List<Payload> {
   return external('totem/totempg.decoded', message)
 }
 
-/** spec/totem/totempg.mu:25 */
 export function sizeOf(bytes: Bytes): number {
   return external('totem/totempg.sizeOf', bytes)
 }
 
-/** Returns the bytes from offset `from` up to, but excluding, `upTo`. (spec/totem/totempg.mu:27) */
+/** Returns the bytes from offset `from` up to, but excluding, `upTo`. */
 export function cut(bytes: Bytes, from2: number, upTo: number): Bytes {
   return external('totem/totempg.cut', bytes, from2, upTo)
 }
 
-/** spec/totem/totempg.mu:28 */
 export function joined(parts: List<Bytes>): Bytes {
   return external('totem/totempg.joined', parts)
 }
 
-/** spec/totem/totempg.mu:37 */
 export function emptyAssembly(next: number, skipping: boolean): Assembly {
   return Assembly$({ parts: List.of<Bytes>(), bytes: 0, next, skipping })
 }
 
 /**
  * Returns the bytes available in a packet for pieces and their length fields. It subtracts the packet header and two multicast
- * headers, since recovery encapsulates one multicast in another. (spec/totem/totempg.mu:41)
+ * headers, since recovery encapsulates one multicast in another.
  */
 export function packetCapacity(netmtu: number): number {
   return int(int(netmtu - 2 * 45, '41:39') - 8, '41:39')
 }
 
-/** spec/totem/totempg.mu:46 */
 export function body_(packet: Packed): Body {
   return Packet$({ kind: 'Packet', pieces: packet.pieces, goesOn: 0, continues: packet.continues })
 }
@@ -295,7 +288,6 @@ function react(name: string): Reaction<TotempgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/totempg.mu:74 */
 function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   const { config, state } = x
   if (x.asked(27, config.wire)) {
@@ -305,7 +297,7 @@ function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   }
 }
 
-/** The ring has sent the open packet, so no more messages can be added to it. (spec/totem/totempg.mu:109) */
+/** The ring has sent the open packet, so no more messages can be added to it. */
 function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   const { config, state } = x
   if (!x.asked(28, config.wire)) return x.refuse(28) // nothing is packed
@@ -317,7 +309,7 @@ function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   } else {}
 }
 
-/** spec/totem/delivery-queue.mu:48 */
+/** spec/totem/delivery-queue.mu */
 function onLookAhead(x: TotempgWork): void {
   const { state } = x
   if (!x.asked(32, !state.looksAhead)) return x.refuse(32) // all payloads have been shown
@@ -327,7 +319,7 @@ function onLookAhead(x: TotempgWork): void {
   }
 }
 
-/** spec/totem/delivery-queue.mu:58 */
+/** spec/totem/delivery-queue.mu */
 function onTakeDeliveries(x: TotempgWork, { count, waited }: TakeDeliveries): void {
   const { config, state } = x
   if (!x.asked(34, size(state.undelivered) !== 0)) return x.refuse(34) // the queue is empty
@@ -382,7 +374,7 @@ function onTakeDeliveries(x: TotempgWork, { count, waited }: TakeDeliveries): vo
   }
 }
 
-/** spec/totem/delivery-queue.mu:82 */
+/** spec/totem/delivery-queue.mu */
 function onDequeued(x: TotempgWork, { event }: Dequeued): void {
   if (event.kind === 'MessageEvent') {
     const { message } = event
@@ -396,12 +388,11 @@ function onDequeued(x: TotempgWork, { event }: Dequeued): void {
   }
 }
 
-/** spec/totem/delivery-queue.mu:90 */
+/** spec/totem/delivery-queue.mu */
 function onDeliveryStall(x: TotempgWork): void {
   x.emit(DeliveriesStalled$({ kind: 'DeliveriesStalled', full: false }))
 }
 
-/** spec/totem/totempg.mu:140 */
 function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   const { config } = x
   if (x.asked(40, config.queues)) {
@@ -411,7 +402,6 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   }
 }
 
-/** spec/totem/totempg.mu:183 */
 function onMoved(x: TotempgWork, { ring, members }: Moved): void {
   const { config } = x
   if (x.asked(41, config.queues)) {
@@ -421,7 +411,7 @@ function onMoved(x: TotempgWork, { ring, members }: Moved): void {
   }
 }
 
-/** The ring emits this after the last message of the old ring. (spec/totem/totempg.mu:191) */
+/** The ring emits this after the last message of the old ring. */
 function onInstalled(x: TotempgWork, { ring, members }: Installed): void {
   const { config } = x
   if (x.asked(42, config.queues)) {
@@ -431,7 +421,6 @@ function onInstalled(x: TotempgWork, { ring, members }: Installed): void {
   }
 }
 
-/** spec/totem/totempg.mu:202 */
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
   state.synchronising = x.wrote(43, false)
@@ -440,7 +429,6 @@ function onSyncDone(x: TotempgWork): void {
 
 /**
  * Adds a message to the open packet if it fits. Otherwise it sends one new packet, or several that are chained by fragment numbers.
- * (spec/totem/totempg.mu:83)
  */
 function sendBytes(x: TotempgWork, message: Bytes): void {
   const { config, state } = x
@@ -497,7 +485,7 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
   }
 }
 
-/** spec/totem/delivery-queue.mu:40 */
+/** spec/totem/delivery-queue.mu */
 function enqueue(x: TotempgWork, event: RingEvent): void {
   const { config, state } = x
   if (x.asked(5, size(state.undelivered) === 0)) {
@@ -516,7 +504,7 @@ function enqueue(x: TotempgWork, event: RingEvent): void {
   }
 }
 
-/** spec/totem/delivery-queue.mu:53 */
+/** spec/totem/delivery-queue.mu */
 function showQueued(x: TotempgWork, event: RingEvent): void {
   if (!x.asked(10, event.kind === 'MessageEvent')) return // it is a configuration
   if (event.kind === 'MessageEvent') {
@@ -527,7 +515,6 @@ function showQueued(x: TotempgWork, event: RingEvent): void {
   } else {}
 }
 
-/** spec/totem/totempg.mu:143 */
 function passMessage(x: TotempgWork, of2: Mcasted): void {
   const { state } = x
   const it = of2.body
@@ -569,7 +556,6 @@ function passMessage(x: TotempgWork, of2: Mcasted): void {
 /**
  * Reassembles and delivers a packet's messages. If the beginning of its first piece is missing, the whole packet is discarded, and
  * the sender's next packets too, up to one whose `goesOn` is at most 1 (corosync's rule). A packet that continues nothing is accepted.
- * (spec/totem/totempg.mu:159)
  */
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x
@@ -604,7 +590,6 @@ function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: num
   }
 }
 
-/** spec/totem/totempg.mu:194 */
 function passRegular(x: TotempgWork, installed: Ring, members: SortedSet<NodeId>): void {
   const { config, state } = x
   state.last = x.wrote(21, null)
@@ -617,7 +602,7 @@ function passRegular(x: TotempgWork, installed: Ring, members: SortedSet<NodeId>
   x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
 }
 
-/** An estimate of the memory that an event takes. (spec/totem/totempg.mu:120) */
+/** An estimate of the memory that an event takes. */
 function bytesOf(event: RingEvent): number {
   if (event.kind === 'MessageEvent') {
     const { message } = event
@@ -630,7 +615,6 @@ function bytesOf(event: RingEvent): number {
   return 500
 }
 
-/** spec/totem/totempg.mu:126 */
 function wholePayloads(given2: Body): List<Payload> {
   let all: List<Payload> = List.of<Payload>()
   if (given2.kind === 'Plain') {
@@ -732,7 +716,6 @@ const rules: Rules<TotempgConfig, TotempgState> = {
   draft: (before, write) => produce<TotempgState, Open<TotempgState>>(before, write),
 }
 
-/** spec/totem/totempg.mu:48 */
 export const Totempg: Machine<TotempgConfig, TotempgState, {
   hears: Multicast | Sequenced | LookAhead | TakeDeliveries | Dequeued | Delivered | Moved | Installed | SyncDone,
   emits: SendTogether
@@ -749,7 +732,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totem/totempg',
-  hash: 'cf88ce501a969c5a052e7eca871a6ecb2061a350f7e733eb09ba5dcb45b9a8c9',
+  hash: $hashes['totem/totempg.Totempg'],
   config: settings.fields,
   phases: [],
   state: rules.state,

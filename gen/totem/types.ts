@@ -8,13 +8,12 @@ import type { List, Rec, SortedMap, SortedSet } from '../../src/core/value.ts'
  * The types and signals that the machines of a corosync node share: ring ids, configurations and the payloads of multicasts.
  */
 
-/** A ring's identity: its representative, and a sequence number that only rises. (spec/totem/types.mu:4) */
+/** A ring's identity: its representative, and a sequence number that only rises. */
 export type Ring = Rec & { readonly rep: NodeId; readonly seq: number }
 
 /**
  * Flags of a votequorum nodeinfo message. The device flags describe the sender's own connection to the quorum device.
  * `First` means that the sender has not shared a ring with another node since it started.
- * (spec/totem/types.mu:8)
  */
 export type Flag =
   | 'Quorate'
@@ -29,43 +28,35 @@ export type Flag =
 
 /**
  * A cluster-wide change to votequorum: the expected votes, the votes of one node, or the cancellation of `wait_for_all`.
- * (spec/totem/types.mu:20)
  */
 export type Change =
   | Rec & { readonly kind: 'ExpectedVotes'; readonly votes: number }
   | Rec & { readonly kind: 'NodeVotes'; readonly votes: number }
   | Rec & { readonly kind: 'WaitForAllCancelled' }
 
-/**
- * Why a process joined or left a group (cpg_join(3)): it asked to, its node went down or came up, or it ended.
- * (spec/totem/types.mu:23)
- */
+/** Why a process joined or left a group (cpg_join(3)): it asked to, its node went down or came up, or it ended. */
 export type CpgReason = 'ByJoin' | 'ByLeave' | 'NodeDown' | 'NodeUp' | 'ProcDown'
 
 /**
  * A process of the sender's node. Names of groups and bodies of messages are bytes, one character below U+0100 for each.
- * (spec/totem/types.mu:25)
  */
 export type GroupPid = Rec & { readonly group: string; readonly pid: number }
 
-/** spec/totem/types.mu:26 */
 export type FragmentPlace = 'FirstFragment' | 'NextFragment' | 'LastFragment'
 
 /**
  * A position in the total order of membership events: the ring, and the state exchange within it. A process may join or leave without
- * a new ring. (spec/totem/types.mu:32)
+ * a new ring.
  */
 export type Stamp = Rec & { readonly ring: Ring; readonly round: number }
 
 /**
  * Identifies a view uniquely. `lineage` is the stamp of the first view with this state, and `generation` counts the views from there.
- * (spec/totem/types.mu:34)
  */
 export type ViewId = Rec & { readonly lineage: Stamp; readonly generation: number }
 
 /**
  * A view lists its members with their incarnations. A node that left and returned between two views is in both `joined` and `left`.
- * (spec/totem/types.mu:36)
  */
 export type View = Rec & {
   readonly id: ViewId
@@ -76,20 +67,16 @@ export type View = Rec & {
 
 /**
  * The status of a node's process. `Clean`: it has no state yet. `Active`: it has state. `Evicted`: it is excluded until it restarts.
- * `Left`: it left voluntarily or never joined. (spec/totem/types.mu:40)
+ * `Left`: it left voluntarily or never joined.
  */
 export type Standing = 'Clean' | 'Active' | 'Evicted' | 'Left'
 
-/**
- * The latest view that a node was asked to store, and whether that view included the node.
- * (spec/totem/types.mu:43)
- */
+/** The latest view that a node was asked to store, and whether that view included the node. */
 export type Memory = Rec & { readonly view: ViewId; readonly members: SortedSet<NodeId>; readonly included: boolean }
 
 /**
  * A node's report in a state exchange. The outcome of the exchange depends on these reports alone. `company` holds the nodes that were
  * with it in every ring since its view was installed, and `steady` means that all those rings were quorate.
- * (spec/totem/types.mu:47)
  */
 export type Report = Rec & {
   readonly at: Stamp
@@ -106,7 +93,6 @@ export type Report = Rec & {
  * The messages that view filters exchange in the ring's order. The body of an application's message is bytes, one character below
  * U+0100 for each. `Ready` confirms that the next view is stored, `Named` chooses the part that continues, and `Enters` adds a process.
  * `Down` names absent nodes that were fenced or have shut down. It is `witnessed` if the sender's daemon has run since the last view.
- * (spec/totem/types.mu:61)
  */
 export type GroupMessage =
   | Rec & { readonly kind: 'State'; readonly report: Report }
@@ -132,7 +118,7 @@ export type GroupMessage =
  * - Models: `Note`, a numbered test message.
  *
  * A fragment is sent as `GroupFragmentOf`, with the size of its message, and decoded without it. The protocol of satellites
- * (nodes outside the ring) numbers these cases, so new ones go last. (spec/totem/types.mu:85)
+ * (nodes outside the ring) numbers these cases, so new ones go last.
  */
 export type Payload =
   | Rec & {
@@ -188,7 +174,7 @@ export type Payload =
     readonly message: GroupMessage
   }
 
-/** Bytes, one character below U+0100 for each. (spec/totem/types.mu:108) */
+/** Bytes, one character below U+0100 for each. */
 export type Bytes = string
 
 /**
@@ -196,7 +182,6 @@ export type Bytes = string
  *
  * A packet's first and last pieces may be fragments. `goesOn` (corosync's `fragmented`) is non-zero if the last piece continues in
  * the sender's next packet, whose `continues` (corosync's `continuation`) then has the same value.
- * (spec/totem/types.mu:114)
  */
 export type Body =
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
@@ -205,7 +190,6 @@ export type Body =
 
 /**
  * A message with its ring and sequence number. `ordinal` counts the sender's messages, and only helps in reading captures.
- * (spec/totem/types.mu:120)
  */
 export type Mcasted = Rec & {
   readonly ring: Ring
@@ -219,14 +203,10 @@ export type Mcasted = Rec & {
 /**
  * Down: multicast this body to all members, including this node. `urgent` marks a message of service synchronisation, and all other
  * messages wait for `SyncDone`. The caller sets it, because the ring layer may already be on a later ring.
- * (spec/totem/types.mu:126)
  */
 export type Send = Rec & { readonly kind: 'Send'; readonly body: Body; readonly urgent: boolean }
 
-/**
- * Down: if `before` is still the last queued body, replace it with `both`. Otherwise queue `alone`.
- * (spec/totem/types.mu:128)
- */
+/** Down: if `before` is still the last queued body, replace it with `both`. Otherwise queue `alone`. */
 export type SendTogether = Rec & {
   readonly kind: 'SendTogether'
   readonly before: Body
@@ -235,45 +215,39 @@ export type SendTogether = Rec & {
   readonly urgent: boolean
 }
 
-/** Up: a member's message, in the ring's order. (spec/totem/types.mu:130) */
+/** Up: a member's message, in the ring's order. */
 export type Delivered = Rec & { readonly kind: 'Delivered'; readonly of: Mcasted }
 
-/** Up: the transitional configuration, and the regular one. (spec/totem/types.mu:132) */
+/** Up: the transitional configuration, and the regular one. */
 export type Moved = Rec & { readonly kind: 'Moved'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/types.mu:133 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 /**
  * Down: every member has synchronised its services. The signal names the ring, because a later one may be installed by now.
- * (spec/totem/types.mu:135)
  */
 export type SyncDone = Rec & { readonly kind: 'SyncDone'; readonly ring: Ring }
 
-/** Down: the node is about to stop; its peers need not wait for a timeout. (spec/totem/types.mu:137) */
+/** Down: the node is about to stop; its peers need not wait for a timeout. */
 export type Leave = Rec & { readonly kind: 'Leave' }
 
-/**
- * Down: form a new ring with the same members, so that the services synchronise again.
- * (spec/totem/types.mu:139)
- */
+/** Down: form a new ring with the same members, so that the services synchronise again. */
 export type RenewRing = Rec & { readonly kind: 'RenewRing' }
 
-/** Down: multicast this payload to all members, including this node, in total order. (spec/totem/types.mu:144) */
+/** Down: multicast this payload to all members, including this node, in total order. */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
 
-/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:146) */
+/** Up: a member's payload, in the ring's order. */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Payload; readonly from: NodeId }
 
 /**
  * Up: brackets the deliveries from packets that continue a message begun on an earlier ring. Members that lack the beginning of that
- * message discard those packets. (spec/totem/types.mu:149)
+ * message discard those packets.
  */
 export type Straggling = Rec & { readonly kind: 'Straggling'; readonly now: boolean }
 
 /**
  * Up: the transitional configuration, which holds the members that come from this node's old ring. It precedes each `Regular`.
- * (spec/totem/types.mu:151)
  */
 export type Transitional = Rec & {
   readonly kind: 'Transitional'
@@ -281,7 +255,7 @@ export type Transitional = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** Up: a ring is installed; these are its members. (spec/totem/types.mu:153) */
+/** Up: a ring is installed; these are its members. */
 export type Regular = Rec & { readonly kind: 'Regular'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 export const RingShape: RecordShape = {

@@ -15,7 +15,7 @@ import { type Flag, FlagShape, type Ring, RingShape } from '../totem/types.ts'
 const file = 'spec/votequorum/messages.mu'
 const { int, sum } = partialOps(file)
 
-/** auto_tie_breaker and auto_tie_breaker_node. (spec/votequorum/messages.mu:7) */
+/** auto_tie_breaker and auto_tie_breaker_node. */
 export type TieBreaker =
   | Rec & { readonly kind: 'Off' }
   | Rec & { readonly kind: 'Lowest' }
@@ -25,14 +25,11 @@ export type TieBreaker =
 /**
  * The settings of quorum.device. A node counts the device's votes while the device's polls on that node cast them. The device must poll
  * within `timeout`, and within `syncTimeout` after a new ring. If `votes` is absent, each of the N nodes must have one vote, and the
- * device has N - 1. (spec/votequorum/messages.mu:12)
+ * device has N - 1.
  */
 export type Device = Rec & { readonly votes: number | null; readonly timeout: number; readonly syncTimeout: number }
 
-/**
- * The settings that a reload may change. `votes` is by node, and is empty without a nodelist.
- * (spec/votequorum/messages.mu:15)
- */
+/** The settings that a reload may change. `votes` is by node, and is empty without a nodelist. */
 export type Settings_ = Rec & {
   readonly votes: SortedMap<NodeId, number>
   readonly expectedVotes: number | null
@@ -44,14 +41,10 @@ export type Settings_ = Rec & {
  * Selects the behaviour that the manual page votequorum(5) describes, or the actual behaviour of corosync 3.1. corosync truncates the
  * number of votes needed for quorum to eight bits, lets allow_downscale go below the configured expected votes, and never persists
  * expected_votes_tracking. When wait_for_all is cancelled, it also resets the votes that operators have set.
- * (spec/votequorum/messages.mu:20)
  */
 export type Promises = 'Manual' | 'Corosync31'
 
-/**
- * A node's record of another node or of itself. Only the votes of members count.
- * (spec/votequorum/messages.mu:23)
- */
+/** A node's record of another node or of itself. Only the votes of members count. */
 export type Standing = Rec & {
   readonly votes: number
   readonly expected: number
@@ -61,14 +54,12 @@ export type Standing = Rec & {
 
 /**
  * The state of a node in query results. A `Departing` node has announced that it leaves, but is still in the ring.
- * (spec/votequorum/messages.mu:25)
  */
 export type NodeState = 'Member' | 'Dead' | 'Departing'
 
-/** A quorum state, with the ring on which it was decided. (spec/votequorum/messages.mu:28) */
+/** A quorum state, with the ring on which it was decided. */
 export type RingQuorum = Rec & { readonly ring: Ring; readonly members: SortedSet<NodeId>; readonly quorate: boolean }
 
-/** spec/votequorum/messages.mu:29 */
 export type VoteCount = Rec & {
   readonly total: number
   readonly quorum: number
@@ -76,7 +67,6 @@ export type VoteCount = Rec & {
   readonly highestExpected: number
 }
 
-/** spec/votequorum/messages.mu:31 */
 export type Request =
   | 'SetExpected'
   | 'SetVotes'
@@ -87,10 +77,7 @@ export type Request =
   | 'Poll'
   | 'AllowMasterWins'
 
-/**
- * The result of a request. The variants correspond to libvotequorum's cs_error_t.
- * (spec/votequorum/messages.mu:33)
- */
+/** The result of a request. The variants correspond to libvotequorum's cs_error_t. */
 export type Answer =
   | 'Ok'
   | 'InvalidParameter'
@@ -103,7 +90,6 @@ export type Answer =
 
 /**
  * The quorum state. It is emitted after each synchronisation of services, and whenever `quorate` changes outside one.
- * (spec/votequorum/messages.mu:36)
  */
 export type QuorumChanged = Rec & {
   readonly kind: 'QuorumChanged'
@@ -116,17 +102,15 @@ export type QuorumChanged = Rec & {
 
 /**
  * The quorum state for clients. It is emitted at each new ring, with each `QuorumChanged`, and in answer to `GetQuorum`. During a
- * synchronisation it still describes the previous ring. (spec/votequorum/messages.mu:39)
+ * synchronisation it still describes the previous ring.
  */
 export type QuorumReported = Rec & { readonly kind: 'QuorumReported'; readonly verdict: RingQuorum }
 
-/** spec/votequorum/messages.mu:40 */
 export type GetQuorum = Rec & { readonly kind: 'GetQuorum' }
 
 /**
  * The second answer to `GetQuorum`: the votes on the reported ring, and the state of every known node. `undecided` is the ring that is
  * being synchronised, if any. It is reported as inquorate, because its quorum is not decided yet.
- * (spec/votequorum/messages.mu:43)
  */
 export type VotesReported = Rec & {
   readonly kind: 'VotesReported'
@@ -135,26 +119,22 @@ export type VotesReported = Rec & {
   readonly undecided: RingQuorum | null
 }
 
-/** Notifies the quorum device of a new ring. Its polls must name that ring. (spec/votequorum/messages.mu:45) */
+/** Notifies the quorum device of a new ring. Its polls must name that ring. */
 export type NodeListChanged = Rec & {
   readonly kind: 'NodeListChanged'
   readonly ring: Ring
   readonly members: SortedSet<NodeId>
 }
 
-/** spec/votequorum/messages.mu:46 */
 export type ExpectedVotesChanged = Rec & { readonly kind: 'ExpectedVotesChanged'; readonly expected: number }
 
-/** spec/votequorum/messages.mu:47 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly request: Request; readonly answer: Answer }
 
 /**
  * votequorum_getinfo(3) for a node, by default this one. `total` in the answer includes the device if that node has its vote.
- * (spec/votequorum/messages.mu:49)
  */
 export type GetInfo = Rec & { readonly kind: 'GetInfo'; readonly about: NodeId | null }
 
-/** spec/votequorum/messages.mu:50 */
 export type Info = Rec & {
   readonly kind: 'Info'
   readonly node: NodeId
@@ -175,46 +155,35 @@ export type Info = Rec & {
   readonly deviceVotes: number
 }
 
-/** The answer to `GetInfo` for an unknown node. (spec/votequorum/messages.mu:69) */
+/** The answer to `GetInfo` for an unknown node. */
 export type NoInfo = Rec & { readonly kind: 'NoInfo'; readonly node: NodeId }
 
-/** votequorum_setexpected(3) and votequorum_setvotes(3). (spec/votequorum/messages.mu:72) */
+/** votequorum_setexpected(3) and votequorum_setvotes(3). */
 export type SetExpectedVotes = Rec & { readonly kind: 'SetExpectedVotes'; readonly expected: number }
 
-/** spec/votequorum/messages.mu:73 */
 export type SetNodeVotes = Rec & { readonly kind: 'SetNodeVotes'; readonly node: NodeId; readonly votes: number }
 
-/** votequorum_setvotes(3) for node 0, the quorum device. (spec/votequorum/messages.mu:75) */
+/** votequorum_setvotes(3) for node 0, the quorum device. */
 export type SetDeviceVotes = Rec & { readonly kind: 'SetDeviceVotes'; readonly votes: number }
 
-/** quorum.cancel_wait_for_all. (spec/votequorum/messages.mu:77) */
+/** quorum.cancel_wait_for_all. */
 export type CancelWaitForAll = Rec & { readonly kind: 'CancelWaitForAll' }
 
-/**
- * This node has read its configuration again. corosync-cfgtool -R causes this on every member.
- * (spec/votequorum/messages.mu:79)
- */
+/** This node has read its configuration again. corosync-cfgtool -R causes this on every member. */
 export type Reload = Rec & { readonly kind: 'Reload'; readonly settings: Settings_; readonly succeeded: boolean }
 
 /**
  * Requests a clean shutdown. `Leave` follows at once or, with allow_downscale, when the announcement is delivered.
- * (spec/votequorum/messages.mu:81)
  */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/**
- * This signal and the following four are requests from this node's quorum device.
- * (spec/votequorum/messages.mu:84)
- */
+/** This signal and the following four are requests from this node's quorum device. */
 export type RegisterDevice = Rec & { readonly kind: 'RegisterDevice'; readonly name: string }
 
-/** spec/votequorum/messages.mu:85 */
 export type UnregisterDevice = Rec & { readonly kind: 'UnregisterDevice'; readonly name: string }
 
-/** spec/votequorum/messages.mu:86 */
 export type RenameDevice = Rec & { readonly kind: 'RenameDevice'; readonly old: string; readonly new: string }
 
-/** spec/votequorum/messages.mu:87 */
 export type PollDevice = Rec & {
   readonly kind: 'PollDevice'
   readonly name: string
@@ -222,7 +191,6 @@ export type PollDevice = Rec & {
   readonly ring: Ring
 }
 
-/** spec/votequorum/messages.mu:88 */
 export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly name: string; readonly allowed: boolean }
 
 /**
@@ -231,7 +199,6 @@ export type SetMasterWins = Rec & { readonly kind: 'SetMasterWins'; readonly nam
  * - `AtOnce`: it does so as soon as the ring is installed.
  * - `InTurn`: it waits for `SyncTurn` from a model's abstract membership (`views`), and may receive other members' `NodeInfo` first.
  * - `Synchronised`: it waits until `Sync` (totem/sync) synchronises the votequorum service. `Sync` also signals the end of the exchange.
- * (spec/votequorum/messages.mu:132)
  */
 export type Speaking = 'AtOnce' | 'InTurn' | 'Synchronised'
 
@@ -519,29 +486,24 @@ export const deviceFlags: SortedSet<Flag> = setOf<Flag>(
   ['DeviceRegistered', 'DeviceAlive', 'DeviceCastsVote', 'DeviceMasterWins', 'DeviceInfoSet'],
 )
 
-/** spec/votequorum/messages.mu:92 */
 export function nodelistVotes(votes: SortedMap<NodeId, number>): number {
   return sum(votes.values, '92:48')
 }
 
-/** spec/votequorum/messages.mu:93 */
 export function allHaveOne(votes: SortedMap<NodeId, number>): boolean {
   return nodelistVotes(votes) === size(votes)
 }
 
-/** spec/votequorum/messages.mu:95 */
 export function membersOf(known: SortedMap<NodeId, Standing>): SortedMap<NodeId, Standing> {
   return keepPairs(known, (n, s) => s.member)
 }
 
-/** spec/votequorum/messages.mu:96 */
 export function votesOf(known: SortedMap<NodeId, Standing>): number {
   return sum(membersOf(known).values.map(s => s.votes), '96:49')
 }
 
 /**
  * The votes of the quorum device: 0 without a device, and `None` if they are not configured and cannot be derived.
- * (spec/votequorum/messages.mu:99)
  */
 export function votesOfDevice(s: Settings_): number | null {
   const d = s.device
@@ -553,7 +515,6 @@ export function votesOfDevice(s: Settings_): number | null {
 
 /**
  * Returns quorum.expected_votes if it is set. Otherwise it sums the nodelist's votes, and those of a device without device.votes.
- * (spec/votequorum/messages.mu:108)
  */
 export function expectedOf(s: Settings_): number {
   return s.expectedVotes ??
@@ -563,10 +524,7 @@ export function expectedOf(s: Settings_): number {
     )
 }
 
-/**
- * Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes.
- * (spec/votequorum/messages.mu:117)
- */
+/** Whether the device's votes are known, and leave at least two of quorum.expected_votes to the nodes. */
 export function deviceFits(s: Settings_): boolean {
   const v = votesOfDevice(s)
   if (v === null) return false

@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import { type Unrecorded, UnrecordedShape } from '../totem/recording.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types.ts'
 import {
@@ -34,7 +35,6 @@ const file = 'spec/votequorum/properties.mu'
 
 /**
  * A node's latest quorum decision. `ring` is `None` under an abstract membership, where no machine installs a ring.
- * (spec/votequorum/properties.mu:8)
  */
 export type Judgement = Rec & {
   readonly ring: Ring | null
@@ -97,19 +97,16 @@ function react(name: string): Reaction<QuorumOfItsRingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/properties.mu:16 */
 function onRegular(x: QuorumOfItsRingWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.installed = x.wrote(2, put(state.installed, node, ring))
 }
 
-/** spec/votequorum/properties.mu:17 */
 function onQuorumChanged(x: QuorumOfItsRingWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.latest = x.wrote(3, put(state.latest, node, Judgement$({ ring: get(state.installed, node), members, quorate })))
 }
 
-/** spec/votequorum/properties.mu:20 */
 function onQuorumReported(x: QuorumOfItsRingWork, { verdict }: QuorumReported, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, verdict.quorate)) return x.refuse(4) // the ring is not reported as quorate
@@ -126,17 +123,14 @@ function onQuorumReported(x: QuorumOfItsRingWork, { verdict }: QuorumReported, n
   )
 }
 
-/** spec/votequorum/properties.mu:28 */
 function onCrash(x: QuorumOfItsRingWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** spec/votequorum/properties.mu:29 */
 function onUnrecorded(x: QuorumOfItsRingWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** spec/votequorum/properties.mu:30 */
 function forget(x: QuorumOfItsRingWork, node: NodeId): void {
   const { state } = x
   state.installed = x.wrote(0, dropKeys(state.installed, setOf<NodeId>([node])))
@@ -168,15 +162,12 @@ const rules: Rules<QuorumOfItsRingConfig, QuorumOfItsRingState> = {
   draft: (before, write) => produce<QuorumOfItsRingState, Open<QuorumOfItsRingState>>(before, write),
 }
 
-/**
- * A ring is reported as quorate only by a decision on that ring, never by the decision on its predecessor.
- * (spec/votequorum/properties.mu:11)
- */
+/** A ring is reported as quorate only by a decision on that ring, never by the decision on its predecessor. */
 export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingState> = {
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'votequorum/properties',
-  hash: 'eea8dc0149e52d8fa8c7bc252f0b1063bf1d4ca2891fbe4dac681fb9e8330485',
+  hash: $hashes['votequorum/properties.QuorumOfItsRing'],
   config: settings.fields,
   phases: [],
   state: rules.state,

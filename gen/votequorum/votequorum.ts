@@ -37,6 +37,7 @@ import {
 } from '../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { $hashes } from '../hashes.ts'
 import {
   type Activate,
   ActivateShape,
@@ -395,7 +396,6 @@ function react(name: string): Reaction<VotequorumWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/votequorum.mu:285 */
 function onStart(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(66, config.promises === 'Corosync31')) {
@@ -413,10 +413,7 @@ function onStart(x: VotequorumWork): void {
   recount(x, false, false)
 }
 
-/**
- * A ring is installed. The nodes that left no longer count, and the members exchange `NodeInfo`.
- * (spec/votequorum/votequorum.mu:294)
- */
+/** A ring is installed. The nodes that left no longer count, and the members exchange `NodeInfo`. */
 function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
   const { config, state } = x
   if (x.asked(70, !state.syncing)) {
@@ -466,26 +463,22 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
   }
 }
 
-/** spec/votequorum/votequorum.mu:319 */
 function onSpeak(x: VotequorumWork): void {
   const { config } = x
   if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // this node does not wait for Speak
   sendSyncMessages(x)
 }
 
-/** spec/votequorum/votequorum.mu:323 */
 function onTurn(x: VotequorumWork, { service }: Turn): void {
   if (!x.asked(84, synchronised(x) && service === 5)) return x.refuse(84) // another service has its turn
   sendSyncMessages(x)
 }
 
-/** spec/votequorum/votequorum.mu:327 */
 function onActivate(x: VotequorumWork, { service }: Activate): void {
   if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service had its turn
   activate(x)
 }
 
-/** spec/votequorum/votequorum.mu:369 */
 function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'NodeInfo') {
@@ -522,7 +515,7 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
 
 /**
  * The expected votes may not be below the votes present, nor so high that a quorate cluster would lose quorum.
- * (spec/votequorum/reconfiguration.mu:40)
+ * (spec/votequorum/reconfiguration.mu)
  */
 function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): void {
   const { self, state } = x
@@ -540,10 +533,7 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
   }))
 }
 
-/**
- * The request is refused if the new votes would put quorum out of reach.
- * (spec/votequorum/reconfiguration.mu:49)
- */
+/** The request is refused if the new votes would put quorum out of reach. (spec/votequorum/reconfiguration.mu) */
 function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
   const { state } = x
   if (x.asked(93, !isKnown(x, node))) {
@@ -565,7 +555,7 @@ function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void 
   }))
 }
 
-/** spec/votequorum/reconfiguration.mu:61 */
+/** spec/votequorum/reconfiguration.mu */
 function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   const { state } = x
   const before2 = state.deviceVotes
@@ -582,7 +572,7 @@ function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   }))
 }
 
-/** spec/votequorum/reconfiguration.mu:84 */
+/** spec/votequorum/reconfiguration.mu */
 function onCancelWaitForAll(x: VotequorumWork): void {
   const { config, self } = x
   if (x.asked(101, config.promises === 'Corosync31')) {
@@ -600,7 +590,7 @@ function onCancelWaitForAll(x: VotequorumWork): void {
 
 /**
  * A reload may change votes, quorum_votes, expected_votes, two_node and the quorum device (votequorum(5)).
- * (spec/votequorum/reconfiguration.mu:91)
+ * (spec/votequorum/reconfiguration.mu)
  */
 function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): void {
   const { config, state } = x
@@ -625,7 +615,7 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
 
 /**
  * Only allow_downscale distinguishes a node that leaves cleanly from one that is lost.
- * (spec/votequorum/reconfiguration.mu:132)
+ * (spec/votequorum/reconfiguration.mu)
  */
 function onShutDown(x: VotequorumWork): void {
   const { config } = x
@@ -637,17 +627,14 @@ function onShutDown(x: VotequorumWork): void {
   }
 }
 
-/**
- * last_man_standing_window has expired. The expected votes fall to the number of members.
- * (spec/votequorum/votequorum.mu:425)
- */
+/** last_man_standing_window has expired. The expected votes fall to the number of members. */
 function onShrink(x: VotequorumWork): void {
   const { state } = x
   if (!x.asked(107, state.quorate)) return x.refuse(107) // only a quorate partition lowers its expectations
   recount(x, true, true)
 }
 
-/** All nodes share one device name: the first that is registered. (spec/votequorum/device.mu:36) */
+/** All nodes share one device name: the first that is registered. (spec/votequorum/device.mu) */
 function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): void {
   const { state } = x
   const answer: Answer = (!state.operable
@@ -668,7 +655,7 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
   }
 }
 
-/** spec/votequorum/device.mu:67 */
+/** spec/votequorum/device.mu */
 function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice): void {
   const { self, state } = x
   const answer: Answer = (!registered(x)
@@ -695,7 +682,7 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   endDeviceWait(x)
 }
 
-/** spec/votequorum/device.mu:82 */
+/** spec/votequorum/device.mu */
 function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): void {
   const { state } = x
   const answer: Answer = (!registered(x)
@@ -708,7 +695,7 @@ function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): vo
 
 /**
  * A poll counts only if it names the current ring, which shows that the device has seen this membership.
- * (spec/votequorum/device.mu:91)
+ * (spec/votequorum/device.mu)
  */
 function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs }: PollDevice): void {
   const { state } = x
@@ -728,7 +715,7 @@ function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs 
   endDeviceWait(x)
 }
 
-/** spec/votequorum/device.mu:113 */
+/** spec/votequorum/device.mu */
 function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterWins): void {
   const { state } = x
   const answer = refusal(x, name2)
@@ -742,7 +729,7 @@ function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterW
   state.masterWins = x.wrote(118, allowed)
 }
 
-/** The device did not poll in time, so its vote no longer counts. (spec/votequorum/device.mu:124) */
+/** The device did not poll in time, so its vote no longer counts. (spec/votequorum/device.mu) */
 function onPoll(x: VotequorumWork): void {
   const { self, state } = x
   if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // the device is not alive
@@ -762,7 +749,7 @@ function onPoll(x: VotequorumWork): void {
 
 /**
  * During a synchronisation, the votes are those of the last activated ring (`concludedVotes`), and `undecided` is the new ring.
- * (spec/votequorum/status.mu:7)
+ * (spec/votequorum/status.mu)
  */
 function onGetQuorum(x: VotequorumWork): void {
   const { state } = x
@@ -775,7 +762,7 @@ function onGetQuorum(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum/status.mu:16 */
+/** spec/votequorum/status.mu */
 function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
   const { self, state } = x
   const node = about ?? self
@@ -788,7 +775,7 @@ function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
 
 /**
  * Recomputes quorum after a change of votes, members or expected votes. With `byCount`, the expected votes become the number of
- * voters present, as last_man_standing and allow_downscale require. (spec/votequorum/votequorum.mu:216)
+ * voters present, as last_man_standing and allow_downscale require.
  */
 function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void {
   const { config, self, state } = x
@@ -809,16 +796,12 @@ function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void 
   updateQuorum(x)
 }
 
-/** spec/votequorum/votequorum.mu:230 */
 function setExpected(x: VotequorumWork, votes: number): void {
   const { state } = x
   state.known = x.wrote(6, mapValues(state.known, s => s.member ? alter(s, { expected: votes }) : s))
 }
 
-/**
- * Decides whether this node is quorate, and announces a change unless a synchronisation is in progress.
- * (spec/votequorum/votequorum.mu:235)
- */
+/** Decides whether this node is quorate, and announces a change unless a synchronisation is in progress. */
 function updateQuorum(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(7, waits(x) && state.waiting)) {
@@ -842,14 +825,12 @@ function updateQuorum(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:253 */
 function setWaiting(x: VotequorumWork, still: boolean): void {
   const { state } = x
   state.waiting = x.wrote(15, still)
   setFlag(x, 'WaitingForAll', still)
 }
 
-/** spec/votequorum/votequorum.mu:258 */
 function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   const { self, state } = x
   state.known = x.wrote(
@@ -864,7 +845,6 @@ function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   )
 }
 
-/** spec/votequorum/votequorum.mu:262 */
 function announce(x: VotequorumWork): void {
   const { state } = x
   x.emit(QuorumChanged$({
@@ -878,7 +858,6 @@ function announce(x: VotequorumWork): void {
   report(x)
 }
 
-/** spec/votequorum/votequorum.mu:267 */
 function report(x: VotequorumWork): void {
   const { state } = x
   const isQuorate = state.quorate && size(state.current) !== 0
@@ -892,7 +871,6 @@ function report(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:275 */
 function saveLastQuorum(x: VotequorumWork): void {
   const { state } = x
   const isQuorate = state.quorate && size(state.current) !== 0
@@ -900,7 +878,6 @@ function saveLastQuorum(x: VotequorumWork): void {
   state.concludedVotes = x.wrote(19, voteCount(x))
 }
 
-/** spec/votequorum/votequorum.mu:334 */
 function sendSyncMessages(x: VotequorumWork): void {
   const { state } = x
   sendNodeInfo(x)
@@ -917,7 +894,6 @@ function sendSyncMessages(x: VotequorumWork): void {
   x.emit(NodeListChanged$({ kind: 'NodeListChanged', ring: state.ring, members: state.current }))
 }
 
-/** spec/votequorum/votequorum.mu:344 */
 function sendNodeInfo(x: VotequorumWork): void {
   const { self } = x
   x.emit(Multicast$({
@@ -932,7 +908,6 @@ function sendNodeInfo(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:349 */
 function sendDeviceInfo(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(20, state.settings.device !== null || state.deviceVotes > 0)) {
@@ -949,7 +924,6 @@ function sendDeviceInfo(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/votequorum.mu:355 */
 function activate(x: VotequorumWork): void {
   const { self, state } = x
   recount(x, false, false)
@@ -962,10 +936,7 @@ function activate(x: VotequorumWork): void {
   announce(x)
 }
 
-/**
- * Without `Sync`, a ring is activated when the `NodeInfo` of every member has been delivered.
- * (spec/votequorum/votequorum.mu:363)
- */
+/** Without `Sync`, a ring is activated when the `NodeInfo` of every member has been delivered. */
 function activateWhenComplete(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(24, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
@@ -973,10 +944,7 @@ function activateWhenComplete(x: VotequorumWork): void {
   }
 }
 
-/**
- * Records a member's `NodeInfo`. An inquorate node adopts the expected votes of a quorate one.
- * (spec/votequorum/votequorum.mu:392)
- */
+/** Records a member's `NodeInfo`. An inquorate node adopts the expected votes of a quorate one. */
 function receiveNodeInfo(
   x: VotequorumWork,
   peer: NodeId,
@@ -1010,10 +978,7 @@ function receiveNodeInfo(
   }
 }
 
-/**
- * Records the device's votes. They only rise, unless an inquorate node adopts the value of a quorate one.
- * (spec/votequorum/votequorum.mu:413)
- */
+/** Records the device's votes. They only rise, unless an inquorate node adopts the value of a quorate one. */
 function receiveDeviceInfo(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
   if (!x.asked(34, has(keysOf(state.known), peer))) return // the node is unknown
@@ -1026,7 +991,7 @@ function receiveDeviceInfo(x: VotequorumWork, peer: NodeId, votes: number): void
 
 /**
  * Applies a delivered `Reconfigure`. Every member does so, including the sender. `about` is the node whose votes change, or `None`
- * for the quorum device. (spec/votequorum/reconfiguration.mu:12)
+ * for the quorum device. (spec/votequorum/reconfiguration.mu)
  */
 function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): void {
   const { self, state } = x
@@ -1065,7 +1030,7 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   }
 }
 
-/** spec/votequorum/reconfiguration.mu:80 */
+/** spec/votequorum/reconfiguration.mu */
 function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
   const { state } = x
   if (x.asked(43, has(keysOf(state.known), node))) {
@@ -1087,7 +1052,7 @@ function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
 
 /**
  * Applies `settings` and multicasts the result. This overrides the votes and expected votes that operators have set.
- * (spec/votequorum/reconfiguration.mu:114)
+ * (spec/votequorum/reconfiguration.mu)
  */
 function applySettings(x: VotequorumWork): void {
   const { self, state } = x
@@ -1131,7 +1096,7 @@ function applySettings(x: VotequorumWork): void {
 
 /**
  * Delays the activation of the ring until the device has polled on it or timed out.
- * (spec/votequorum/device.mu:11)
+ * (spec/votequorum/device.mu)
  */
 function awaitDevice(x: VotequorumWork): void {
   const { state } = x
@@ -1142,7 +1107,7 @@ function awaitDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/device.mu:22 */
+/** spec/votequorum/device.mu */
 function endDeviceWait(x: VotequorumWork): void {
   const { state } = x
   if (!x.asked(54, state.awaited)) return // nothing waits for the device
@@ -1153,7 +1118,7 @@ function endDeviceWait(x: VotequorumWork): void {
   activateWhenComplete(x)
 }
 
-/** spec/votequorum/device.mu:51 */
+/** spec/votequorum/device.mu */
 function receiveRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
   const { self, state } = x
   if (!x.asked(57, name2 !== '')) return // the device has no name
@@ -1172,7 +1137,7 @@ function receiveRegistration(x: VotequorumWork, peer: NodeId, name2: string): vo
   }
 }
 
-/** spec/votequorum/device.mu:78 */
+/** spec/votequorum/device.mu */
 function forgetName(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(63, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
@@ -1180,7 +1145,7 @@ function forgetName(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum/device.mu:109 */
+/** spec/votequorum/device.mu */
 function expectPoll(x: VotequorumWork, within2: number): void {
   const { config } = x
   if (x.asked(65, !config.steadyDevice)) {
@@ -1188,7 +1153,7 @@ function expectPoll(x: VotequorumWork, within2: number): void {
   }
 }
 
-/** spec/votequorum/status.mu:28 */
+/** spec/votequorum/status.mu */
 function reportInfo(x: VotequorumWork, node: NodeId, s: Standing): void {
   const { config, state } = x
   x.emit(Info$({
@@ -1215,7 +1180,6 @@ function reportInfo(x: VotequorumWork, node: NodeId, s: Standing): void {
   }))
 }
 
-/** spec/votequorum/votequorum.mu:131 */
 function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   return Settings$({
     votes: config.votes,
@@ -1225,29 +1189,21 @@ function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   })
 }
 
-/** spec/votequorum/votequorum.mu:134 */
 function waitsWith({ config }: VotequorumGiven, twoNode: boolean): boolean {
   return config.waitForAll ?? twoNode
 }
 
-/** spec/votequorum/votequorum.mu:135 */
 function waits(x: VotequorumReading): boolean {
   const { state } = x
   return waitsWith(x, state.settings.twoNode)
 }
 
-/**
- * Whether two_node is in effect. A tie-breaker disables it, but not the wait_for_all that it implies.
- * (spec/votequorum/votequorum.mu:137)
- */
+/** Whether two_node is in effect. A tie-breaker disables it, but not the wait_for_all that it implies. */
 function pair({ config, state }: VotequorumReading): boolean {
   return state.settings.twoNode && config.tieBreaker.kind === 'Off'
 }
 
-/**
- * With an odd number of votes, a tie-breaker is disabled unless wait_for_all is set.
- * (spec/votequorum/votequorum.mu:139)
- */
+/** With an odd number of votes, a tie-breaker is disabled unless wait_for_all is set. */
 function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): TieBreaker {
   const { config } = x
   return mod(nodelistVotes(votes), 2, '140:8') === 1 && !waitsWith(x, twoNode)
@@ -1255,29 +1211,25 @@ function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, tw
     : config.tieBreaker
 }
 
-/** spec/votequorum/votequorum.mu:141 */
 function tieBreaker(x: VotequorumReading): TieBreaker {
   const { state } = x
   return tieBreakerWith(x, state.settings.votes, state.settings.twoNode)
 }
 
-/** spec/votequorum/votequorum.mu:142 */
 function canBreakTies(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): boolean {
   const { config } = x
   return config.tieBreaker.kind === 'Off' || !config.lastManStanding || tieBreakerWith(x, votes, twoNode).kind !== 'Off'
 }
 
-/** allow_downscale implies expected_votes_tracking. (spec/votequorum/votequorum.mu:145) */
+/** allow_downscale implies expected_votes_tracking. */
 function tracks({ config }: VotequorumGiven): boolean {
   return config.expectedVotesTracking || config.allowDownscale
 }
 
-/** spec/votequorum/votequorum.mu:147 */
 function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, number>): number {
   return get(votes, self) ?? config.ownVotes
 }
 
-/** spec/votequorum/votequorum.mu:149 */
 function newcomer(x: VotequorumGiven): Standing {
   const { config } = x
   return Standing$({
@@ -1291,7 +1243,6 @@ function newcomer(x: VotequorumGiven): Standing {
 /**
  * The expected votes under expected_votes_tracking. In votequorum(5) the stored value is a lower bound. corosync uses it instead of
  * quorum.expected_votes, even if that is higher, and counts only the nodelist if no value is stored.
- * (spec/votequorum/votequorum.mu:159)
  */
 function trackedExpected(x: VotequorumReading, s: Settings_): number {
   const { config, state } = x
@@ -1302,38 +1253,32 @@ function trackedExpected(x: VotequorumReading, s: Settings_): number {
         : Math.max(expectedOf(s), state.barrier)
 }
 
-/** spec/votequorum/votequorum.mu:167 */
 function mine({ self, state }: VotequorumReading): Standing {
   return valueAt(state.known, self, '167:27')
 }
 
-/** spec/votequorum/votequorum.mu:168 */
 function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
   return membersOf(state.known)
 }
 
-/**
- * The votes of the members, plus those of the device if it grants them to this node.
- * (spec/votequorum/votequorum.mu:170)
- */
+/** The votes of the members, plus those of the device if it grants them to this node. */
 function total(x: VotequorumReading): number {
   const { state } = x
   return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '170:21')
 }
 
-/** The value that corosync-quorumtool shows as "Highest expected". (spec/votequorum/votequorum.mu:172) */
+/** The value that corosync-quorumtool shows as "Highest expected". */
 function highestExpected(x: VotequorumReading): number {
   return maxOf(members(x).values, s => s.expected, [0], '172:31')
 }
 
-/** spec/votequorum/votequorum.mu:173 */
 function registered(x: VotequorumReading): boolean {
   return has(mine(x).flags, 'DeviceRegistered')
 }
 
 /**
  * The votes needed for quorum: a strict majority of `most` or of the votes present, whichever is higher. The result is below the
- * current quorum only with `mayShrink`, or with two_node. (spec/votequorum/votequorum.mu:177)
+ * current quorum only with `mayShrink`, or with two_node.
  */
 function majority(x: VotequorumReading, most: number, mayShrink: boolean): number {
   const { state } = x
@@ -1345,14 +1290,14 @@ function majority(x: VotequorumReading, most: number, mayShrink: boolean): numbe
   return mayShrink ? needed : Math.max(state.quorum, needed)
 }
 
-/** corosync keeps quorum in eight bits. (spec/votequorum/votequorum.mu:185) */
+/** corosync keeps quorum in eight bits. */
 function kept({ config }: VotequorumGiven, needed: number): number {
   return config.promises === 'Corosync31' ? mod(needed, 256, '185:69') : needed
 }
 
 /**
  * Whether auto_tie_breaker grants quorum: half of the expected votes are present, the nodes that left are too few for quorum, and
- * the tie-breaker selects this partition. (spec/votequorum/votequorum.mu:189)
+ * the tie-breaker selects this partition.
  */
 function tieBroken(x: VotequorumReading): boolean {
   const { config, state } = x
@@ -1362,7 +1307,6 @@ function tieBroken(x: VotequorumReading): boolean {
     tieBreakerHere(x)
 }
 
-/** spec/votequorum/votequorum.mu:195 */
 function tieBreakerHere(x: VotequorumReading): boolean {
   const { state } = x
   const it = tieBreaker(x)
@@ -1375,23 +1319,18 @@ function tieBreakerHere(x: VotequorumReading): boolean {
   return !before(order, chosen).items.some(n2 => has(state.previous, n2))
 }
 
-/** spec/votequorum/votequorum.mu:205 */
 function isMember(x: VotequorumReading, n: NodeId | null): boolean {
   if (n === null) return false
   return has(members(x), n)
 }
 
-/**
- * master_wins: the partition is quorate if a member with master_wins has the device's vote.
- * (spec/votequorum/votequorum.mu:211)
- */
+/** master_wins: the partition is quorate if a member with master_wins has the device's vote. */
 function masterHere(x: VotequorumReading): boolean {
   const { state } = x
   return state.masterWins &&
     members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
 }
 
-/** spec/votequorum/votequorum.mu:280 */
 function voteCount(x: VotequorumReading): VoteCount {
   const { state } = x
   return VoteCount$({
@@ -1402,26 +1341,25 @@ function voteCount(x: VotequorumReading): VoteCount {
   })
 }
 
-/** spec/votequorum/votequorum.mu:332 */
 function synchronised({ config }: VotequorumGiven): boolean {
   return config.speaking === 'Synchronised'
 }
 
 /**
  * Whether the votes present still reach quorum after a change. As in corosync, quorum must also be at least half of those votes,
- * which can fail only with two_node. (spec/votequorum/reconfiguration.mu:73)
+ * which can fail only with two_node. (spec/votequorum/reconfiguration.mu)
  */
 function keepsQuorumInReach(x: VotequorumReading, votes: number): boolean {
   const needed = majority(x, highestExpected(x), true)
   return votes >= 0 && needed >= div(total(x), 2, 'spec/votequorum/reconfiguration.mu:75:37') && needed <= total(x)
 }
 
-/** spec/votequorum/reconfiguration.mu:78 */
+/** spec/votequorum/reconfiguration.mu */
 function isKnown({ state }: VotequorumReading, node: NodeId): boolean {
   return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
 }
 
-/** spec/votequorum/device.mu:29 */
+/** spec/votequorum/device.mu */
 function refusal(x: VotequorumReading, name2: string): Answer {
   const { state } = x
   return !state.operable
@@ -1429,7 +1367,7 @@ function refusal(x: VotequorumReading, name2: string): Answer {
     : !registered(x) ? 'NotExist' : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok'
 }
 
-/** spec/votequorum/status.mu:25 */
+/** spec/votequorum/status.mu */
 function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
   return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
 }
@@ -1676,7 +1614,6 @@ const rules: Rules<VotequorumConfig, VotequorumState> = {
   draft: (before, write) => produce<VotequorumState, Open<VotequorumState>>(before, write),
 }
 
-/** spec/votequorum/votequorum.mu:35 */
 export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   hears: Regular
     | Speak
@@ -1713,7 +1650,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum/votequorum',
-  hash: '897acb82ae126a2f7c10b2cf88f60340d6763cbcc8c25651da5c7699dfc88150',
+  hash: $hashes['votequorum/votequorum.Votequorum'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { check } from '../lang/check.ts'
-import { emitModule } from './module.ts'
+import { generatedFiles } from './files.ts'
 import { torture } from './testing/torture.ts'
 
 /** Names that are reserved in generated code, and so are renamed in this file and in its importers. */
@@ -62,12 +62,12 @@ test('code generated from an awkward spec compiles under the strict options of t
   if (!program) throw new Error(diagnostics.map(one => `${one.file}:${one.span.line}: ${one.message}`).join('\n'))
   const folder = mkdtempSync(path.join(os.tmpdir(), 'muster-compile-'))
   try {
-    mkdirSync(path.join(folder, 'gen/deep'), { recursive: true })
     symlinkSync(path.join(root, 'src'), path.join(folder, 'src'))
     symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'))
     writeFileSync(path.join(folder, 'package.json'), '{ "type": "module" }')
-    for (const module of program.modules.values())
-      writeFileSync(path.join(folder, `gen/${module.name}.ts`), emitModule(module, program, { types: true }))
+    mkdirSync(path.join(folder, 'gen/deep'), { recursive: true })
+    for (const [file, text] of generatedFiles(program))
+      if (!file.startsWith('library/')) writeFileSync(path.join(folder, 'gen', file), text)
     writeFileSync(path.join(folder, 'gen/wrong.ts'), "const n: number = 'text'\n")
     const options = {
       extends: path.join(root, 'tsconfig.json'),

@@ -1,3 +1,4 @@
+import type { Span } from '../core/diagnostic.ts'
 import type { Shape } from '../core/shape.ts'
 import { callsIn, expressionsOf } from '../lang/interpret/walk.ts'
 import type { Slot, TExpr, TFn, TMachine, TModule, TProgram, TRoutine } from '../lang/typed.ts'
@@ -26,6 +27,11 @@ export class Context {
     for (const module of program.modules.values()) {
       for (const type of module.types) this.declared.set(type.shape, { module: module.name, name: type.name })
     }
+  }
+
+  /** Whether the output is Muster's own gen/. That of a project keeps its released form, so that `gen --check` passes after an upgrade. */
+  get isShipped(): boolean {
+    return this.types && this.project === undefined
   }
 
   /** The generated names of a module's declarations. */
@@ -204,6 +210,13 @@ export class File {
       this.makers.set(id, maker)
     }
     return maker.name
+  }
+
+  /** The origin of a declaration, for its doc comment. Muster's own gen/ has no line numbers, which every edit above would change. */
+  origin(span: Span, home: string = this.module.file): string | undefined {
+    const file = span.file ?? home
+    if (!this.context.isShipped) return `${file}:${span.line}`
+    return file === this.module.file ? undefined : file
   }
 
   /** A type annotation, or nothing in JavaScript. */

@@ -52,7 +52,7 @@ export function emitFn(fn: TFn, file: File, names: MachineNames | undefined, mac
   ]
   const params = needs === 'nothing' ? own : [x, ...own]
   const head: Doc = [fn.owner === undefined ? 'export ' : '', `function ${file.own(fn)}`, bracketed('(', params, ')')]
-  return documented(comment(fn.doc, `${fn.span.file ?? file.module.file}:${fn.span.line}`), [
+  return documented(comment(fn.doc, file.origin(fn.span)), [
     head,
     file.typed(`: ${typeText(file, fn.result)}`),
     ' ',
@@ -68,7 +68,7 @@ export function emitRoutine(routine: TRoutine, file: File, names: MachineNames, 
   ]
   const statements = emitBlock(routine.body, body, 'routine')
   const result = routine.result ? typeText(file, routine.result) : 'void'
-  return documented(comment(routine.doc, `${routine.span.file ?? machine.file}:${routine.span.line}`), [
+  return documented(comment(routine.doc, file.origin(routine.span, machine.file)), [
     `function ${file.own(routine)}`,
     bracketed('(', params, ')'),
     file.typed(`: ${result}`),
@@ -102,7 +102,7 @@ export function emitHandler(handler: THandler, file: File, names: MachineNames, 
   const taken: Doc[] =
     handler.whole && binds.length > 0 ? [`const { ${binds.join(', ')} } = ${body.local(handler.whole)}`] : []
   const statements = emitBlock(handler.body, body, 'handler')
-  return documented(comment(handler.doc, `${handler.span.file ?? machine.file}:${handler.span.line}`), [
+  return documented(comment(handler.doc, file.origin(handler.span, machine.file)), [
     `function ${file.own(handler)}`,
     bracketed('(', params, ')'),
     file.typed(': void'),

@@ -5,6 +5,7 @@ import type { TMachine } from '../lang/typed.ts'
 import { emitExpr } from './expr.ts'
 import { Body, type File } from './file.ts'
 import { documented, emitFn, emitHandler, emitRoutine, handlerName, type MachineNames } from './functions.ts'
+import { hashKey, hashTable } from './hashes.ts'
 import { block, bracketed, type Doc, group, hard, indent, join, line, lines, record } from './layout.ts'
 import { capital, property, quoted } from './names.ts'
 import { emitReact } from './reactions.ts'
@@ -292,9 +293,12 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
   const sites = file.own(`sites ${machine.name}`)
   const phaseLocal = machine.state.some(field => field.phases !== undefined)
   const given = `context, state, input, watch${readsRemainingTime(machine) ? ', left' : ''}`
+  const hash = file.context.isShipped
+    ? `${file.useFrom(`gen/${hashTable}`, '$hashes')}[${hashKey(machine)}]`
+    : quoted(machine.hash)
   const members: Doc[] = [
     ...[`kind: ${quoted(machine.kind)}`, `name: ${quoted(machine.name)}`, `module: ${quoted(machine.module)}`],
-    `hash: ${quoted(machine.hash)}`,
+    `hash: ${hash}`,
     `config: ${settings}.fields`,
     ['phases: ', bracketed('[', machine.phases.map(quoted), ']')],
     `state: ${rules}.state`,
@@ -311,7 +315,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
   ]
   const parameters = [names.config, names.state, ...(machine.kind === 'machine' ? [vocabulary(machine, file)] : [])]
   const type = file.typed(`: ${file.useType('Machine')}<`, join(', ', parameters), '>')
-  return documented(comment(machine.doc, `${machine.file}:${machine.span.line}`), [
+  return documented(comment(machine.doc, file.origin(machine.span, machine.file)), [
     `export const ${file.own(machine)}`,
     type,
     ' = ',

@@ -92,7 +92,7 @@ machine M {
   on Go in A { become B }
   ignore Go in B because "it went"
 }`)
-    expect(text).toContain(`/** Onwards. (spec/x.mu:5) */
+    expect(text).toContain(`/** Onwards. */
 function onGo(x: MWork): void {
   x.become(0, 'B')
 }`)

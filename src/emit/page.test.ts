@@ -38,7 +38,7 @@ describe('the page of a machine', () => {
   })
 
   test('lists the reaction to each input in each phase, and escapes vertical bars', () => {
-    const page = emitPage(machine)
+    const page = emitPage(machine, { ending: '.js', unchecked: false })
     expect(page).toContain(
       '| `Hi` | message | [line 14](../spec/x.mu#L14) | ignored: open \\| broken | ignored: open \\| broken |',
     )
@@ -49,6 +49,11 @@ describe('the page of a machine', () => {
     expect(page).toContain('| `count` | `0..3` | `0` | on disk |  |')
     expect(page).toContain('- no time ([line 7](../spec/x.mu#L7))')
     expect(page).toContain('  [*] --> Shut\n  Shut --> Open: Hi\n')
+  })
+
+  test("links to files and not to lines in Muster's own gen/", () => {
+    expect(emitPage(machine)).toContain('| `Hi` | message | [x.mu](../spec/x.mu) |')
+    expect(emitPage(machine)).not.toContain('#L')
   })
 
   test('is named after the machine, once', () => {

@@ -1,3 +1,5 @@
+import path from 'node:path'
+import type { Span } from '../core/diagnostic.ts'
 import type { RecordShape } from '../core/shape.ts'
 import { show } from '../lang/elaborate/types.ts'
 import { formatExpr } from '../lang/format.ts'
@@ -7,6 +9,7 @@ import type { Expr } from '../lang/tree.ts'
 import type { TField, TMachine, TProgram } from '../lang/typed.ts'
 import { edgesOf, nameOf } from './edges.ts'
 import { banner } from './module.ts'
+import type { Project } from './specifier.ts'
 
 /** Each machine that runs, with the unique name of its page in gen/, without `.md`. */
 export function pageNames(program: TProgram): { readonly machine: TMachine; readonly name: string }[] {
@@ -24,15 +27,16 @@ export function pageNames(program: TProgram): { readonly machine: TMachine; read
 }
 
 /** The Markdown reference page of a machine: its phases, inputs, configuration, state, timers, messages and signals. */
-export function emitPage(machine: TMachine): string {
+export function emitPage(machine: TMachine, project?: Project): string {
+  const style = project ? projectStyle(machine) : shippedStyle(machine)
   const parts = [
     `<!-- ${banner(machine.file)} -->`,
     `# ${machine.name}`,
     ...(machine.doc.length > 0 ? [machine.doc.join('\n')] : []),
-    `A ${machine.kind} of ${sourceLink(machine.file, machine.span.line)}.`,
+    `A ${machine.kind} of ${style.home}.`,
     ...diagram(machine),
-    ...inputs(machine),
-    ...configuration(machine),
+    ...inputs(machine, style),
+    ...configuration(machine, style),
     ...state(machine),
     ...timers(machine),
     ...messagesAndSignals(machine),
@@ -40,9 +44,27 @@ export function emitPage(machine: TMachine): string {
   return `${parts.join('\n\n')}\n`
 }
 
-/** A link from gen/ to a line of a spec. */
-function sourceLink(file: string, line: number, text = `${file}:${line}`): string {
-  return `[${text}](../${file}#L${line})`
+/** How a page refers to the spec. */
+interface Style {
+  /** A link from gen/ to the machine. */
+  readonly home: string
+  readonly link: (span: Span) => string
+}
+
+/** Muster's own pages link to files and not to lines, so that an edit of a handler leaves them unchanged. */
+function shippedStyle({ file }: TMachine): Style {
+  return {
+    home: `[${file}](../${file})`,
+    link: span => `[${path.posix.basename(span.file ?? file)}](../${span.file ?? file})`,
+  }
+}
+
+/** The pages of a project keep their released form, so that `gen --check` passes after an upgrade. */
+function projectStyle({ file, span: { line } }: TMachine): Style {
+  return {
+    home: `[${file}:${line}](../${file}#L${line})`,
+    link: span => `[line ${span.line}](../${span.file ?? file}#L${span.line})`,
+  }
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -64,7 +86,7 @@ function diagram(machine: TMachine): string[] {
   return ['## Phases', drawn.join('\n'), 'Every change of phase that the text allows; guards may rule some out.']
 }
 
-function inputs(machine: TMachine): string[] {
+function inputs(machine: TMachine, style: Style): string[] {
   const phases = machine.phases.length > 0 ? machine.phases : ['']
   const all = [
     ...machine.handlers.map(one => ({
@@ -72,14 +94,14 @@ function inputs(machine: TMachine): string[] {
       name: nameOf(one),
       start: memberIndex(machine, one),
       phases: one.phases,
-      cell: sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`),
+      cell: style.link(one.span),
     })),
     ...machine.ignores.map(one => ({
       input: one.input,
       name: one.shape.name,
       start: memberIndex(machine, one),
       phases: one.phases,
-      cell: `ignored: ${one.reason ?? sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`)}`,
+      cell: `ignored: ${one.reason ?? style.link(one.span)}`,
     })),
   ].sort((a, b) => a.start - b.start)
   const names = [...new Set(all.map(one => one.name))]
@@ -108,16 +130,14 @@ function meaning(field: TField): string {
   return field.doc.join(' ')
 }
 
-function configuration(machine: TMachine): string[] {
+function configuration(machine: TMachine, style: Style): string[] {
   const rows = machine.config.map(field => [
     code(field.name),
     code(show(field.shape)),
     initialText(machine, field.name, ['config']) || 'must be given',
     meaning(field),
   ])
-  const refused = machine.requires.map(
-    one => `- ${one.reason} (${sourceLink(one.span.file ?? machine.file, one.span.line, `line ${one.span.line}`)})`,
-  )
+  const refused = machine.requires.map(one => `- ${one.reason} (${style.link(one.span)})`)
   const refusals = refused.length > 0 ? ['A configuration is refused with:', refused.join('\n')] : []
   return [...section('Configuration', ['setting', 'type', 'default', 'meaning'], rows), ...refusals]
 }

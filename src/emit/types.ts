@@ -68,7 +68,7 @@ export function typeDeclarations(file: File, module: TModule): Doc[] {
   if (!file.context.types) return []
   return module.types.map(one => {
     const name = file.own(one.shape)
-    const doc = comment(one.doc, `${module.file}:${one.span.line}`)
+    const doc = comment(one.doc, file.origin(one.span))
     return [...doc.flatMap(d => [d, hard]), declaration(file, name, one.shape)]
   })
 }

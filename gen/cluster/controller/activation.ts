@@ -8,7 +8,6 @@ import { type Job, JobShape } from '../../cluster/outcomes.ts'
 
 /** Passes each start, promotion and migration through `cluster/gate`, and keeps the gate's memory. */
 
-/** spec/cluster/controller/activation.mu:16 */
 export type RefusedAction = Rec & { readonly node: NodeId; readonly job: Job; readonly refusal: Refusal }
 
 export const RefusedActionShape: RecordShape = {

@@ -12,7 +12,6 @@ import { type TransitionPlan, TransitionPlanShape } from '../../cluster/planner.
  * plan, and all members take the fallback until that report is withdrawn. `cluster/models/failed-plans` has the models.
  */
 
-/** spec/cluster/controller/failed-plans.mu:13 */
 export type PlanOutcome =
   | Rec & { readonly kind: 'Computed'; readonly plan: TransitionPlan }
   | Rec & { readonly kind: 'Thrown'; readonly error: string }

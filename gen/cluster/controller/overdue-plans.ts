@@ -23,7 +23,6 @@ const { int } = partialOps(file)
 /**
  * From the runtime: a thread has begun a plan, and the oldest message has `waited` so long. `vacating` is `isVacating` of the plan's input,
  * which may show a loss that the controller's state does not show yet.
- * (spec/cluster/controller/overdue-plans.mu:20)
  */
 export type PlanDelayed = Rec & {
   readonly kind: 'PlanDelayed'
@@ -32,16 +31,12 @@ export type PlanDelayed = Rec & {
   readonly afterHalt: boolean
 }
 
-/** From the runtime: that thread has ended. (spec/cluster/controller/overdue-plans.mu:22) */
+/** From the runtime: that thread has ended. */
 export type PlanArrived = Rec & { readonly kind: 'PlanArrived' }
 
-/**
- * To the runtime: end that thread, and take the deliveries again.
- * (spec/cluster/controller/overdue-plans.mu:24)
- */
+/** To the runtime: end that thread, and take the deliveries again. */
 export type AbandonPlan = Rec & { readonly kind: 'AbandonPlan' }
 
-/** spec/cluster/controller/overdue-plans.mu:30 */
 export type DelayedPlan = 'NoDelayedPlan' | 'PatientPlan' | 'UrgentPlan'
 
 export const PlanDelayedShape: RecordShape = {

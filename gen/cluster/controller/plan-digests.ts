@@ -13,10 +13,7 @@ import { type Deed, DeedShape } from '../../cluster/steps.ts'
  * attributes, the tickets and the histories are all exchanged again. `ReplicasDiverge` (cluster/models/gate) checks that.
  */
 
-/**
- * The part of a step that members compare. Changing it changes the protocol.
- * (spec/cluster/controller/plan-digests.mu:13)
- */
+/** The part of a step that members compare. Changing it changes the protocol. */
 export type DigestedStep = Rec & { readonly command: Deed; readonly after: SortedSet<number> }
 
 export const DigestedStepShape: RecordShape = {
@@ -29,7 +26,6 @@ export const DigestedStepShape: RecordShape = {
 /** Limits the rate of new rings if the difference persists. */
 export const renewalDelay: number = 1000
 
-/** spec/cluster/controller/plan-digests.mu:14 */
 export function digestOfPlan(steps: SortedMap<number, DigestedStep>): string {
   return external('cluster/controller/plan-digests.digestOfPlan', steps)
 }

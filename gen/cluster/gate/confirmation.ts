@@ -30,12 +30,10 @@ import { stopped } from '../../policy/state.ts'
 const file = 'spec/cluster/gate/confirmation.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** spec/cluster/gate/confirmation.mu:13 */
 export type Objection = 'NodeUnaccountedFor' | 'OperationInFlight' | 'SeenInHigherRole'
 
 /**
  * Every member emits this for a confirmation that `origin` has submitted. Without an objection, it has lowered these `instances`.
- * (spec/cluster/gate/confirmation.mu:16)
  */
 export type ConfirmationDecided = Rec & {
   readonly kind: 'ConfirmationDecided'
@@ -72,10 +70,7 @@ const ArrivalExpected$ = maker<RoleBasis>('kind')
 const ConfirmedAfter$ = maker<RoleBasis>('kind', 'action')
 const RoleRecord$ = maker<RoleRecord>('role', 'basis')
 
-/**
- * The instances whose role a confirmation would lower. A group or a clone stands for its members.
- * (spec/cluster/gate/confirmation.mu:24)
- */
+/** The instances whose role a confirmation would lower. A group or a clone stands for its members. */
 export function instancesLoweredBy(
   c: RoleConfirmation,
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
@@ -93,7 +88,6 @@ export function instancesLoweredBy(
   )
 }
 
-/** spec/cluster/gate/confirmation.mu:33 */
 export function historiesOf(cluster: Cluster, node: NodeId, instances: SortedSet<Instance>): List<History> {
   return new List<History>(
     nodeHistoryOf(itemAt(cluster.cib.nodes, valueAt(cluster.hosts, node, '34:47'), '34:29')).histories.items.filter(
@@ -104,7 +98,6 @@ export function historiesOf(cluster: Cluster, node: NodeId, instances: SortedSet
 
 /**
  * Whether a monitor keeps finding a higher role, or nothing has put the last action in doubt. A start does not show a promotion.
- * (spec/cluster/gate/confirmation.mu:37)
  */
 export function contradicts(history: History, role: number): boolean {
   return history.outcomes.items.some(o => isMonitorEntry(o) && o.status === statusDone && roleShownBy(o.code) > role) ||
@@ -114,7 +107,6 @@ export function contradicts(history: History, role: number): boolean {
 
 /**
  * Why a confirmation cannot be accepted. An action in flight could raise the role after the operator has looked.
- * (spec/cluster/gate/confirmation.mu:42)
  */
 export function objectionTo(
   c: RoleConfirmation,
@@ -137,7 +129,6 @@ export function objectionTo(
   return histories.items.some(h2 => contradicts(h2, c.role)) ? 'SeenInHigherRole' : null
 }
 
-/** spec/cluster/gate/confirmation.mu:55 */
 export function applyConfirmation(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   c: RoleConfirmation,

@@ -64,7 +64,6 @@ const { int, itemAt, max, min, range, valueAt } = partialOps(file)
  * - `recoverable`: the highest role that `no-quorum-policy` lets a partition without quorum recover.
  * - `ignoredFailures`, `fencesAfterStop`: the tasks with `on-fail=ignore`, and whether a failed stop is fenced. Only `inferredRoleAt` reads them.
  * - `locations`, `tickets`, `unowned`, `opposites`: the constraints on the resource and on its parents.
- * (spec/cluster/gate/limits.mu:22)
  */
 export type Limits = Rec & {
   readonly numbers: SortedSet<number | null>
@@ -122,7 +121,7 @@ const Limits$ = maker<Limits>(
   'opposites',
 )
 
-/** The limits of a configured primitive. (spec/cluster/gate/limits.mu:40) */
+/** The limits of a configured primitive. */
 export function limitsOf(cib: Cib, name2: string): Limits {
   const family = lineage(
     cib,
@@ -173,28 +172,24 @@ export function limitsOf(cib: Cib, name2: string): Limits {
   })
 }
 
-/** spec/cluster/gate/limits.mu:78 */
 export function isFencingEnabled(cib: Cib): boolean {
   const options = merged(cib.settings, emptyContext)
   return boolValue(options, 'fencing-enabled', boolValue(options, 'stonith-enabled', true))
 }
 
-/** spec/cluster/gate/limits.mu:83 */
 export function quorumPolicyOf(cib: Cib): string {
   return textValue(merged(cib.settings, emptyContext), 'no-quorum-policy', 'stop')
 }
 
-/** spec/cluster/gate/limits.mu:84 */
 export function recoverableRole(cib: Cib): number {
   return get(mapOf<string, number>([['freeze', promoted], ['demote', started]]), quorumPolicyOf(cib)) ?? stopped
 }
 
-/** spec/cluster/gate/limits.mu:86 */
 export function contextOf(entry: ResourceEntry): About {
   return alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
 }
 
-/** The meta-attributes of the innermost of these nested resources. (spec/cluster/gate/limits.mu:90) */
+/** The meta-attributes of the innermost of these nested resources. */
 export function metaAttributes(cib: Cib, family: SortedSet<number>): SortedMap<string, Value> {
   const context = contextOf(itemAt(cib.resources, max(family, '91:41'), '91:27'))
   let all: SortedMap<string, Value> = merged(cib.resourceDefaults, context)
@@ -204,10 +199,7 @@ export function metaAttributes(cib: Cib, family: SortedSet<number>): SortedMap<s
   return all
 }
 
-/**
- * The values of `on-fail` among the operations of one name. An empty text stands for the default.
- * (spec/cluster/gate/limits.mu:98)
- */
+/** The values of `on-fail` among the operations of one name. An empty text stands for the default. */
 export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): SortedSet<string> {
   const context = alter(contextOf(entry), { operation: task })
   const usual = textValue(merged(cib.operationDefaults, context), 'on-fail', '')
@@ -221,7 +213,6 @@ export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): Sort
 
 /**
  * Whether an action, as opposed to a recurring monitor, has `on-fail=ignore`, or is a stop that the resource's container completes.
- * (spec/cluster/gate/limits.mu:110)
  */
 export function isFailureWaived(cib: Cib, name2: string, task: string): boolean {
   const named = new List<number>(
@@ -248,7 +239,6 @@ export function isFailureWaived(cib: Cib, name2: string, task: string): boolean 
     task === taskStop && has(metaAttributes(cib, lineage(cib, itemAt(named, 0, '120:80'))), '#container')
 }
 
-/** spec/cluster/gate/limits.mu:123 */
 export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location> {
   let all: List<Location> = List.of<Location>()
   for (const constraint of cib.constraints.items) {
@@ -268,10 +258,7 @@ export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location>
   return all
 }
 
-/**
- * The score that a location gives a node in every role, if it applies there.
- * (spec/cluster/gate/limits.mu:132)
- */
+/** The score that a location gives a node in every role, if it applies there. */
 export function scoreOn(l: Location, node: NodeEntry): number | null {
   const attributes = attributesOf(node)
   if (among<number>(l.role, stopped, promoted) || !holdsOn(l.rule, attributes)) {
@@ -282,22 +269,17 @@ export function scoreOn(l: Location, node: NodeEntry): number | null {
   return has(attributes, name2) ? valueAt(attributes, name2, '137:46').score : null
 }
 
-/**
- * Whether `resource-discovery=exclusive` confines the resource to other nodes.
- * (spec/cluster/gate/limits.mu:142)
- */
+/** Whether `resource-discovery=exclusive` confines the resource to other nodes. */
 export function isConfinedElsewhere(limits: Limits, node: NodeEntry): boolean {
   const exclusive = new List<Location>(limits.locations.items.filter(l => l.discovery === 'exclusive'))
   return size(exclusive) !== 0 && exclusive.items.every(l2 => scoreOn(l2, node) === null)
 }
 
-/** spec/cluster/gate/limits.mu:147 */
 export function isBannedFrom(limits: Limits, node: NodeEntry): boolean {
   return isConfinedElsewhere(limits, node) ||
     limits.locations.items.some(l => (scoreOn(l, node) ?? 0) <= negate(infinity))
 }
 
-/** spec/cluster/gate/limits.mu:150 */
 export function isProbedOn(limits: Limits, node: NodeEntry): boolean {
   return limits.probes &&
     !isConfinedElsewhere(limits, node) &&

@@ -50,7 +50,7 @@ import { boolValue, emptyContext, merged } from '../../policy/values.ts'
 const file = 'spec/cluster/gate/memory.mu'
 const { itemAt, max, valueAt } = partialOps(file)
 
-/** Where an instance can run. `number` is set for a globally unique clone. (spec/cluster/gate/memory.mu:15) */
+/** Where an instance can run. `number` is set for a globally unique clone. */
 export type Slot = Rec & { readonly node: NodeId; readonly number: number | null }
 
 /**
@@ -60,7 +60,6 @@ export type Slot = Rec & { readonly node: NodeId; readonly number: number | null
  * - `erased`: the nodes whose history showed the resource as stopped, and was deleted in this transition.
  * - `held`: without quorum, the roles that this partition had when the transition began.
  * - `newcomers`: without quorum, the satellites, and the members whose daemon has never had it.
- * (spec/cluster/gate/memory.mu:23)
  */
 export type GateMemory = Rec & {
   readonly unverified: SortedMap<string, SortedSet<Slot>>
@@ -106,7 +105,6 @@ export const emptyMemory: GateMemory = GateMemory$({
 
 /**
  * Whether a node is absent and has neither shut down nor been fenced, unless the configuration trusts such a node.
- * (spec/cluster/gate/memory.mu:32)
  */
 export function isUnaccountedFor(cib: Cib, node: NodeEntry): boolean {
   return !isOnline(node) &&
@@ -115,7 +113,6 @@ export function isUnaccountedFor(cib: Cib, node: NodeEntry): boolean {
     (node.peer !== null || boolValue(merged(cib.settings, emptyContext), 'startup-fencing', true))
 }
 
-/** spec/cluster/gate/memory.mu:38 */
 export function pendingMigrationTarget(entries: List<Outcome>): string | null {
   return first(
     new List<string>(
@@ -124,7 +121,7 @@ export function pendingMigrationTarget(entries: List<Outcome>): string | null {
   )
 }
 
-/** On a new ring, the `doubted` resources may have arrived at any member. (spec/cluster/gate/memory.mu:42) */
+/** On a new ring, the `doubted` resources may have arrived at any member. */
 export function rememberDoubts(
   memory: GateMemory,
   cib: Cib,
@@ -151,7 +148,7 @@ export function rememberDoubts(
 
 /**
  * Notes the beginning of an operation that takes effect on `target`. A probe, a stop or the second half of a migration will show the
- * truth there, provided that nothing can arrive any more. (spec/cluster/gate/memory.mu:56)
+ * truth there, provided that nothing can arrive any more.
  */
 export function rememberOperation(memory: GateMemory, cluster: Cluster, job: Job, target: NodeId): GateMemory {
   let memory2: GateMemory = memory
@@ -173,7 +170,6 @@ export function rememberOperation(memory: GateMemory, cluster: Cluster, job: Job
   return memory2
 }
 
-/** spec/cluster/gate/memory.mu:68 */
 export function mayStillArrive(cluster: Cluster, job: Job, target: NodeId): boolean {
   const name2 = itemAt(cluster.cib.nodes, valueAt(cluster.hosts, target, '69:37'), '69:19').name
   return cluster.cib.nodes.items.some(
@@ -183,15 +179,12 @@ export function mayStillArrive(cluster: Cluster, job: Job, target: NodeId): bool
   )
 }
 
-/** Whether a partition lacks quorum, and may still recover resources. (spec/cluster/gate/memory.mu:77) */
+/** Whether a partition lacks quorum, and may still recover resources. */
 export function recoversWithoutQuorum(cib: Cib): boolean {
   return !cib.quorate && recoverableRole(cib) > stopped
 }
 
-/**
- * Notes the beginning of a transition. `neverQuorate` are the members whose daemon has never had quorum.
- * (spec/cluster/gate/memory.mu:80)
- */
+/** Notes the beginning of a transition. `neverQuorate` are the members whose daemon has never had quorum. */
 export function rememberTransition(memory: GateMemory, cluster: Cluster, neverQuorate: SortedSet<NodeId>): GateMemory {
   let memory2: GateMemory = memory
   memory2 = alter(emptyMemory, { unverified: memory2.unverified })
@@ -223,10 +216,7 @@ export function rememberTransition(memory: GateMemory, cluster: Cluster, neverQu
   return memory2
 }
 
-/**
- * The role that an entry shows its node to have had, or to have been admitted to. A failed probe shows none.
- * (spec/cluster/gate/memory.mu:96)
- */
+/** The role that an entry shows its node to have had, or to have been admitted to. A failed probe shows none. */
 export function provenRole(o: Outcome): number {
   return !isActionEntry(o) && !isMonitorEntry(o) || o.task === taskStop
     ? stopped
@@ -235,7 +225,6 @@ export function provenRole(o: Outcome): number {
         : o.status !== statusDone ? stopped : showsWorking(o.code) ? roleShownBy(o.code) : stopped
 }
 
-/** spec/cluster/gate/memory.mu:103 */
 export function holdersOf(
   memory: GateMemory,
   name2: string,

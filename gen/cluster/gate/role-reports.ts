@@ -14,10 +14,7 @@ import type { Absence } from '../../cluster/peers.ts'
 const file = 'spec/cluster/gate/role-reports.mu'
 const { sum, valueAt } = partialOps(file)
 
-/**
- * `mayHaveForgotten`: the sender's daemon is new, and cannot prove that its machine has been reset.
- * (spec/cluster/gate/role-reports.mu:7)
- */
+/** `mayHaveForgotten`: the sender's daemon is new, and cannot prove that its machine has been reset. */
 export type RoleReport = Rec & {
   readonly roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>
   readonly mayHaveForgotten: boolean
@@ -38,7 +35,6 @@ export const RoleReportShape: RecordShape = {
 
 const ArrivalExpected$ = maker<RoleBasis>('kind')
 
-/** spec/cluster/gate/role-reports.mu:9 */
 export function reportedBy(
   reports: SortedMap<NodeId, RoleReport>,
   sender: NodeId,
@@ -49,7 +45,6 @@ export function reportedBy(
     : emptyMap<Instance, RoleRecord>()
 }
 
-/** spec/cluster/gate/role-reports.mu:12 */
 export function raiseTo(
   records: SortedMap<Instance, RoleRecord>,
   others: SortedMap<Instance, RoleRecord>,
@@ -69,7 +64,7 @@ export function raiseTo(
 
 /**
  * A member knows best which actions it has begun. The others add what its earlier daemon did, and the migrations of `doubted` resources
- * that have begun without its knowledge. (spec/cluster/gate/role-reports.mu:20)
+ * that have begun without its knowledge.
  */
 export function rolesOfMember(
   reports: SortedMap<NodeId, RoleReport>,
@@ -91,10 +86,7 @@ export function rolesOfMember(
   return records
 }
 
-/**
- * The members with the latest `absences` know an absent node best. Once it is clean, its roles can only fall.
- * (spec/cluster/gate/role-reports.mu:31)
- */
+/** The members with the latest `absences` know an absent node best. Once it is clean, its roles can only fall. */
 export function rolesOfAbsent(
   reports: SortedMap<NodeId, RoleReport>,
   node: NodeId,

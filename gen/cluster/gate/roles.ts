@@ -38,20 +38,15 @@ import { promoted, started, stopped } from '../../policy/state.ts'
 const file = 'spec/cluster/gate/roles.mu'
 const { itemAt } = partialOps(file)
 
-/** spec/cluster/gate/roles.mu:16 */
 export type RoleBasis =
   | Rec & { readonly kind: 'FromResults' }
   | Rec & { readonly kind: 'PromotionBegun' }
   | Rec & { readonly kind: 'ArrivalExpected' }
   | Rec & { readonly kind: 'ConfirmedAfter'; readonly action: Outcome | null }
 
-/** spec/cluster/gate/roles.mu:25 */
 export type RoleRecord = Rec & { readonly role: number; readonly basis: RoleBasis }
 
-/**
- * At startup: the instances that earlier daemons may have left active since the machine has booted.
- * (spec/cluster/gate/roles.mu:145)
- */
+/** At startup: the instances that earlier daemons may have left active since the machine has booted. */
 export type ActiveSinceBoot = Rec & { readonly kind: 'ActiveSinceBoot'; readonly instances: SortedSet<Instance> }
 
 export const RoleBasisShape: EnumShape = {
@@ -91,25 +86,19 @@ export const noRecord: RoleRecord = RoleRecord$({ role: stopped, basis: FromResu
 /** An instance that an earlier daemon has left on a machine that has not been reset since. */
 export const leftActive: RoleRecord = RoleRecord$({ role: promoted, basis: FromResults$({ kind: 'FromResults' }) })
 
-/** spec/cluster/gate/roles.mu:32 */
 export function roleIn(record: RoleRecord): number {
   return same(record.basis, PromotionBegun$({ kind: 'PromotionBegun' })) ? promoted : record.role
 }
 
-/** spec/cluster/gate/roles.mu:34 */
 export function instanceIn(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/**
- * Whether two numbers may denote one instance. A change of `globally-unique` adds or removes the number.
- * (spec/cluster/gate/roles.mu:36)
- */
+/** Whether two numbers may denote one instance. A change of `globally-unique` adds or removes the number. */
 export function mayBeSameNumber(one: number | null, other: number | null): boolean {
   return one === null || other === null || one === other
 }
 
-/** spec/cluster/gate/roles.mu:37 */
 export function recordsOn(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -117,7 +106,6 @@ export function recordsOn(
   return get(table, node) ?? emptyMap<Instance, RoleRecord>()
 }
 
-/** spec/cluster/gate/roles.mu:38 */
 export function recordOf(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -126,7 +114,6 @@ export function recordOf(
   return get(recordsOn(table, node), instance) ?? noRecord
 }
 
-/** spec/cluster/gate/roles.mu:41 */
 export function setRecord(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   node: NodeId,
@@ -147,7 +134,7 @@ export function setRecord(
   return table2
 }
 
-/** The nodes on which one of these resources may have at least this role. (spec/cluster/gate/roles.mu:49) */
+/** The nodes on which one of these resources may have at least this role. */
 export function recordedHolders(
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
   names: SortedSet<string>,
@@ -162,7 +149,7 @@ export function recordedHolders(
 
 /**
  * The role that an instance may have from the beginning of an action, whatever its result. If an instance without a record has to be
- * stopped, nothing is known of its role. (spec/cluster/gate/roles.mu:56)
+ * stopped, nothing is known of its role.
  */
 export function roleDuring(task: string, before2: number): number {
   return task === taskMonitor
@@ -172,7 +159,7 @@ export function roleDuring(task: string, before2: number): number {
         : Math.max(before2, started)
 }
 
-/** An action begins. `mayArrive`: a migration can still reach the node. (spec/cluster/gate/roles.mu:62) */
+/** An action begins. `mayArrive`: a migration can still reach the node. */
 export function afterBeginning(record: RoleRecord, task: string, mayArrive: boolean): RoleRecord {
   return task === taskPromote
     ? RoleRecord$({ role: Math.max(record.role, started), basis: PromotionBegun$({ kind: 'PromotionBegun' }) })
@@ -186,14 +173,14 @@ export function afterBeginning(record: RoleRecord, task: string, mayArrive: bool
       })
 }
 
-/** A migration to the node begins. (spec/cluster/gate/roles.mu:71) */
+/** A migration to the node begins. */
 export function expectingArrival(record: RoleRecord): RoleRecord {
   return RoleRecord$({ role: Math.max(roleIn(record), started), basis: ArrivalExpected$({ kind: 'ArrivalExpected' }) })
 }
 
 /**
  * The role that a result proves, if any. `waived`: the operation has `on-fail=ignore`. For a stop or a demotion, that is the operator's
- * standing confirmation, provided that the agent is installed. (spec/cluster/gate/roles.mu:76)
+ * standing confirmation, provided that the agent is installed.
  */
 export function roleProvenBy(o: Outcome, waived: boolean): number | null {
   const succeeded = o.status === statusDone && !showsFailure(o)
@@ -204,7 +191,7 @@ export function roleProvenBy(o: Outcome, waived: boolean): number | null {
   return counts ? get(mapOf<string, number>([[taskStop, stopped], [taskDemote, started]]), o.task) : null
 }
 
-/** Whether the scheduler takes no notice of this failed probe. (spec/cluster/gate/roles.mu:84) */
+/** Whether the scheduler takes no notice of this failed probe. */
 export function isMasked(o: Outcome, waived: boolean): boolean {
   return waived || among<number>(o.code, exitInvalidParameter, exitNotInstalled) || o.status === statusNotInstalled
 }
@@ -212,7 +199,6 @@ export function isMasked(o: Outcome, waived: boolean): boolean {
 /**
  * The role that a result allows if it proves none. A failed probe allows any. As in Pacemaker, a missing agent and rejected parameters
  * are no sign of an active instance, but they do not lower the role of one that is known.
- * (spec/cluster/gate/roles.mu:89)
  */
 export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): number {
   if (o.task === taskMonitor && o.interval === 0 && showsFailure(o) && !isMasked(o, waived)) {
@@ -222,10 +208,7 @@ export function roleAllowedBy(o: Outcome, waived: boolean, before2: number): num
   return Math.max(roleDuring(o.task, before2), shown)
 }
 
-/**
- * An action or a recurring monitor has ended. `isLatest`: nothing has begun or been seen since.
- * (spec/cluster/gate/roles.mu:98)
- */
+/** An action or a recurring monitor has ended. `isLatest`: nothing has begun or been seen since. */
 export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLatest: boolean): RoleRecord {
   const proven = roleProvenBy(o, waived)
   const raised = Math.max(record.role, proven ?? roleAllowedBy(o, waived, record.role))
@@ -242,22 +225,19 @@ export function afterEntry(record: RoleRecord, o: Outcome, waived: boolean, isLa
   })
 }
 
-/** spec/cluster/gate/roles.mu:110 */
 export function hasPendingAction(entries: List<Outcome>): boolean {
   return entries.items.some(o => isActionEntry(o) && o.status === statusPending)
 }
 
-/** spec/cluster/gate/roles.mu:112 */
 export function isRoleResult(o: Outcome): boolean {
   return (isActionEntry(o) || isMonitorEntry(o)) && o.status !== statusPending
 }
 
-/** spec/cluster/gate/roles.mu:113 */
 export function isWaived(cib: Cib, history: History, o: Outcome): boolean {
   return isActionEntry(o) && showsFailure(o) && isFailureWaived(cib, history.name, o.task)
 }
 
-/** A result is delivered. `history` has recorded it. (spec/cluster/gate/roles.mu:117) */
+/** A result is delivered. `history` has recorded it. */
 export function afterDelivery(record: RoleRecord, o: Outcome, history: History, cib: Cib): RoleRecord {
   return isRoleResult(o)
     ? afterEntry(record, o, isWaived(cib, history, o), !hasPendingAction(history.outcomes))
@@ -266,7 +246,6 @@ export function afterDelivery(record: RoleRecord, o: Outcome, history: History, 
 
 /**
  * Applies a reported history, which may have results that were never delivered. It lowers the role only if it `isCurrent`.
- * (spec/cluster/gate/roles.mu:122)
  */
 export function afterHistory(record: RoleRecord, history: History, cib: Cib, isCurrent: boolean): RoleRecord {
   let record2: RoleRecord = record
@@ -294,10 +273,7 @@ export function afterHistory(record: RoleRecord, history: History, cib: Cib, isC
   return record2
 }
 
-/**
- * The instances that a node has to store, for the `ActiveSinceBoot` of its next daemon.
- * (spec/cluster/gate/roles.mu:139)
- */
+/** The instances that a node has to store, for the `ActiveSinceBoot` of its next daemon. */
 export function activeInstances(records: SortedMap<Instance, RoleRecord>): SortedSet<Instance> {
   return setOf<Instance>(pairs(records).filter(([i, record]) => roleIn(record) > stopped).map(([i, record]) => i))
 }

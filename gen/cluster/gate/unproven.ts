@@ -23,10 +23,7 @@ import { promoted, started, stopped } from '../../policy/state.ts'
 const file = 'spec/cluster/gate/unproven.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/**
- * An older member has joined, and its ring does not count that the resource may be active on these nodes.
- * (spec/cluster/gate/unproven.mu:14)
- */
+/** An older member has joined, and its ring does not count that the resource may be active on these nodes. */
 export type RolesDropped = Rec & {
   readonly kind: 'RolesDropped'
   readonly resource: string
@@ -43,10 +40,7 @@ export const RolesDroppedShape: RecordShape = {
   ],
 }
 
-/**
- * Whether an online node's history shows the instance as active, without a failed action.
- * (spec/cluster/gate/unproven.mu:17)
- */
+/** Whether an online node's history shows the instance as active, without a failed action. */
 export function isAccountedFor(node: NodeEntry, instance: Instance): boolean {
   return isOnline(node) &&
     nodeHistoryOf(node).histories.items.some(
@@ -56,10 +50,7 @@ export function isAccountedFor(node: NodeEntry, instance: Instance): boolean {
     )
 }
 
-/**
- * Omits the nodes that await their fencing, and without fencing all that are offline.
- * (spec/cluster/gate/unproven.mu:23)
- */
+/** Omits the nodes that await their fencing, and without fencing all that are offline. */
 export function unprovenRoles(
   cluster: Cluster,
   roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
@@ -77,7 +68,7 @@ export function unprovenRoles(
   return table
 }
 
-/** By resource, the nodes with such a role. (spec/cluster/gate/unproven.mu:36) */
+/** By resource, the nodes with such a role. */
 export function unprovenHolders(
   cluster: Cluster,
   roles: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,
@@ -92,10 +83,7 @@ export function unprovenHolders(
   return all
 }
 
-/**
- * The resources that may still have a role which needs this ticket, with the nodes of each.
- * (spec/cluster/gate/unproven.mu:45)
- */
+/** The resources that may still have a role which needs this ticket, with the nodes of each. */
 export function holdersOfTicket(
   cluster: Cluster,
   table: SortedMap<NodeId, SortedMap<Instance, RoleRecord>>,

@@ -68,6 +68,7 @@ import {
   type QuorumsIntersect,
   QuorumsIntersectShape,
 } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Regular,
   RegularShape,
@@ -94,58 +95,41 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/abstract-ring.mu'
 const { int, itemAt, min, round, valueAt } = partialOps(file)
 
-/** spec/cluster/models/abstract-ring.mu:17 */
 export type Said = Rec & { readonly word: CibWord; readonly from: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:19 */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly word: CibWord }
 
-/**
- * With `transitional`, the messages are delivered in the transitional configuration.
- * (spec/cluster/models/abstract-ring.mu:21)
- */
+/** With `transitional`, the messages are delivered in the transitional configuration. */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said>; readonly transitional: boolean }
 
-/** spec/cluster/models/abstract-ring.mu:22 */
 export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/abstract-ring.mu:23 */
 export type Ready = Rec & { readonly kind: 'Ready'; readonly ring: Ring }
 
-/** spec/cluster/models/abstract-ring.mu:24 */
 export type Synced = Rec & { readonly kind: 'Synced'; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/abstract-ring.mu:25 */
 export type Here = Rec & { readonly kind: 'Here' }
 
 /**
  * `boots` counts the machine's boots, so a daemon can tell whether the machine was off since the last daemon ran.
- * (spec/cluster/models/abstract-ring.mu:27)
  */
 export type Welcome = Rec & { readonly kind: 'Welcome'; readonly boots: number }
 
-/** spec/cluster/models/abstract-ring.mu:28 */
 export type Switch = Rec & { readonly kind: 'Switch'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:29 */
 export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:30 */
 export type KillDaemon = Rec & { readonly kind: 'KillDaemon' }
 
-/** spec/cluster/models/abstract-ring.mu:31 */
 export type Renew = Rec & { readonly kind: 'Renew' }
 
-/** spec/cluster/models/abstract-ring.mu:33 */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:34 */
 export type JoinRing = Rec & { readonly kind: 'JoinRing' }
 
-/** spec/cluster/models/abstract-ring.mu:35 */
 export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
 
-/** The daemon of this node ends. (spec/cluster/models/abstract-ring.mu:37) */
+/** The daemon of this node ends. */
 export type Dark = Rec & { readonly kind: 'Dark' }
 
 /**
@@ -154,38 +138,28 @@ export type Dark = Rec & { readonly kind: 'Dark' }
  * next message of another member, which the rest receive only in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
  * `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
  * `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
- * (spec/cluster/models/abstract-ring.mu:44)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:45 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:46 */
 export type Straddle = Rec & { readonly kind: 'Straddle'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:47 */
 export type Overhear = Rec & { readonly kind: 'Overhear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:48 */
 export type LoseToken = Rec & { readonly kind: 'LoseToken'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:49 */
 export type BootAlone = Rec & { readonly kind: 'BootAlone' }
 
-/** spec/cluster/models/abstract-ring.mu:50 */
 export type BootTogether = Rec & { readonly kind: 'BootTogether' }
 
-/** spec/cluster/models/abstract-ring.mu:51 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/cluster/models/abstract-ring.mu:52 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:53 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
-/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:55) */
+/** The daemon of this node is killed. */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
 export const SaidShape: RecordShape = {
@@ -409,7 +383,6 @@ export const outdatedList: Topology = Topology$({
 
 /**
  * Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
- * (spec/cluster/models/abstract-ring.mu:58)
  */
 export function isRound(msg: CibWord): boolean {
   return msg.kind === 'Offers' ||
@@ -527,7 +500,6 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:103 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(18, has(state.off, peer))) {
@@ -565,7 +537,6 @@ function onHere(x: RoomWork, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:126 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   state.dying = x.wrote(30, without(state.dying, setOf<NodeId>([peer])))
@@ -579,32 +550,27 @@ function onGone(x: RoomWork, { peer }: Gone): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:133 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/abstract-ring.mu:134 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
   state.torn = x.wrote(35, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:135 */
 function onStraddle(x: RoomWork, { alone }: Straddle): void {
   const { state } = x
   state.torn = x.wrote(36, setOf<NodeId>([alone]))
   state.straddled = x.wrote(37, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:139 */
 function onOverhear(x: RoomWork, { alone }: Overhear): void {
   const { state } = x
   state.torn = x.wrote(38, setOf<NodeId>([alone]))
   state.overhears = x.wrote(39, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:143 */
 function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   const { state } = x
   if (x.asked(40, has(keysOf(state.rings), node))) {
@@ -612,24 +578,20 @@ function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:146 */
 function onRenew(x: RoomWork, peer: NodeId): void {
   x.emit(LoseToken$({ kind: 'LoseToken', node: peer }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:147 */
 function onBootAlone(x: RoomWork): void {
   const { state } = x
   state.bootsAlone = x.wrote(41, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:148 */
 function onBootTogether(x: RoomWork): void {
   const { state } = x
   state.bootsTogether = x.wrote(42, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:149 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
@@ -644,7 +606,6 @@ function onMend(x: RoomWork): void {
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/abstract-ring.mu:153 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
@@ -665,18 +626,15 @@ function onKillAll(x: RoomWork): void {
   state.carried = x.wrote(49, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:163 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:164 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([node]) }))
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:211 */
 function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
   // the next ring has interrupted the synchronisation
@@ -695,7 +653,6 @@ function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   state.carried = x.wrote(54, dropKeys(state.carried, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:225 */
 function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   const { state } = x
   if (!x.asked(55, has(keysOf(state.rings), peer))) return x.refuse(55) // its daemon is being killed
@@ -747,7 +704,6 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:169 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -767,7 +723,6 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:181 */
 function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
@@ -776,7 +731,6 @@ function powerOff(x: RoomWork, node: NodeId): void {
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/abstract-ring.mu:188 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
@@ -786,7 +740,6 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:194 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -799,7 +752,6 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:202 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
   state.highest = x.wrote(13, int(state.highest + 1, '203:16'))
@@ -813,14 +765,12 @@ function form(x: RoomWork, view: SortedSet<NodeId>): void {
   state.rounds = x.wrote(17, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:101 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '101:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/abstract-ring.mu:256 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
     pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '257:68'))).map(
@@ -950,10 +900,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
   draft: (before, write) => produce<RoomState, Open<RoomState>>(before, write),
 }
 
-/**
- * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/abstract-ring.mu:68)
- */
+/** Forms rings, orders their messages, and holds the power switches of all machines. */
 export const Room: Machine<RoomConfig, RoomState, {
   hears: Gone | Part | Tear | Straddle | Overhear | LoseToken | BootAlone | BootTogether | Mend | KillAll | Unplug,
   emits: PoweredOff | ContactLost | PoweredOn | LoseToken,
@@ -962,7 +909,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: '279da8364bf0f415f19c7f28c81d0f0b2f7302a3589bbf6557a5514a2fba0621',
+  hash: $hashes['cluster/models/abstract-ring.Room'],
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -1070,7 +1017,6 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:291 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   if (x.asked(1, config.joinsAtStart)) {
@@ -1078,32 +1024,27 @@ function onStart(x: RoomPortWork): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:294 */
 function onJoinRing(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:295 */
 function onRenewRing(x: RoomPortWork): void {
   const { config } = x
   x.send(Renew$({ kind: 'Renew' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:296 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(2, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:300 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:301 */
 function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   const { self, state } = x
   if (!x.asked(3, state.welcomed)) return x.refuse(3) // the input is for an earlier incarnation
@@ -1115,7 +1056,6 @@ function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:306 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, self, state } = x
   if (!x.asked(5, state.welcomed)) return x.refuse(5) // the input is for an earlier incarnation
@@ -1128,7 +1068,6 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:314 */
 function onSynced(x: RoomPortWork, { members }: Synced): void {
   const { config, state } = x
   if (!x.asked(8, state.welcomed)) return x.refuse(8) // the input is for an earlier incarnation
@@ -1145,13 +1084,11 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:328 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:329 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
   if (x.asked(10, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
@@ -1173,13 +1110,11 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:342 */
 function onSwitches(x: RoomPortWork, { node }: Switches): void {
   const { config } = x
   x.send(Switch$({ kind: 'Switch', node }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:343 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(13, state.welcomed)) return x.refuse(13) // the input is for an earlier incarnation
@@ -1190,17 +1125,14 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:351 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:353 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:354 */
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
   if (x.asked(15, state.welcomed)) {
@@ -1209,12 +1141,10 @@ function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:358 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:359 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
@@ -1277,7 +1207,7 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:263) */
+/** A node's end of the ring, and its fence devices. */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: JoinRing | RenewRing | Announce | Survey | Shoot | Kill | Released,
   emits: Dark
@@ -1296,7 +1226,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: '52dbe98501ea155496a9e9de6d4b9d58b3e2b58f09bb0a54ce641d8e24ec6a7a',
+  hash: $hashes['cluster/models/abstract-ring.RoomPort'],
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,

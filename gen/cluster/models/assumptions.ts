@@ -22,6 +22,7 @@ import { type Ask, AskShape, type Cluster, type Order } from '../../cluster/mess
 import { set, value } from '../../cluster/models/cibs.ts'
 import { web } from '../../cluster/models/world.ts'
 import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Operation } from '../../policy/cib.ts'
 import { taskStop } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
@@ -34,10 +35,8 @@ import type { Block, Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/assumptions.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/cluster/models/assumptions.mu:21 */
 export type StartByHand = Rec & { readonly kind: 'StartByHand' }
 
-/** spec/cluster/models/assumptions.mu:22 */
 export type ConfirmBlindly = Rec & { readonly kind: 'ConfirmBlindly'; readonly node: NodeId }
 
 export const StartByHandShape: RecordShape = { kind: 'record', name: 'StartByHand', tag: true, fields: [] }
@@ -54,7 +53,6 @@ const Activated$ = maker<Activated>('kind', 'role', 'most')
 const ConfirmFenced$ = maker<Order>('kind', 'node')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 
-/** spec/cluster/models/assumptions.mu:57 */
 export function requiringQuorum(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -72,7 +70,6 @@ export function requiringQuorum(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/assumptions.mu:73 */
 export function ignoringFailedStop(given2: Cluster): Cluster {
   let given3: Cluster = given2
   const values = mapOf<string, Value>([['on-fail', value('ignore', null, null)]])
@@ -130,17 +127,14 @@ function react(name: string): Reaction<CarelessOperatorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/assumptions.mu:29 */
 function onStartByHand(x: CarelessOperatorWork): void {
   x.emit(Activated$({ kind: 'Activated', role: web, most: 1 }))
 }
 
-/** spec/cluster/models/assumptions.mu:30 */
 function onConfirmBlindly(x: CarelessOperatorWork, { node }: ConfirmBlindly): void {
   x.emit(Ask$({ kind: 'Ask', id: -1, order: ConfirmFenced$({ kind: 'ConfirmFenced', node }) }))
 }
 
-/** spec/cluster/models/assumptions.mu:31 */
 function onDeactivated(x: CarelessOperatorWork, { role }: Deactivated): void {
   const { config } = x
   if (x.asked(0, config.faultyAgent)) {
@@ -169,7 +163,6 @@ const rules: Rules<CarelessOperatorConfig, CarelessOperatorState> = {
   draft: (before, write) => produce<CarelessOperatorState, Open<CarelessOperatorState>>(before, write),
 }
 
-/** spec/cluster/models/assumptions.mu:24 */
 export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorState, {
   hears: StartByHand | ConfirmBlindly | Deactivated,
   emits: Activated | Ask,
@@ -178,7 +171,7 @@ export const CarelessOperator: Machine<CarelessOperatorConfig, CarelessOperatorS
   kind: 'machine',
   name: 'CarelessOperator',
   module: 'cluster/models/assumptions',
-  hash: 'ba2e6cc82d2a0d6ebdc31de137f7d444528c9f21424c3be786f4521182dd0240',
+  hash: $hashes['cluster/models/assumptions.CarelessOperator'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -33,6 +33,7 @@ import {
   type ScoreRequested,
   ScoreRequestedShape,
 } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import type { NodeEntry, Promotion } from '../../policy/cib.ts'
 import { taskPromote, taskStart } from '../../policy/ocf.ts'
 
@@ -43,10 +44,8 @@ import { taskPromote, taskStart } from '../../policy/ocf.ts'
 const file = 'spec/cluster/models/attributes.mu'
 const { int } = partialOps(file)
 
-/** spec/cluster/models/attributes.mu:20 */
 export type SetScore = Rec & { readonly kind: 'SetScore'; readonly node: NodeId }
 
-/** spec/cluster/models/attributes.mu:21 */
 export type SetPing = Rec & { readonly kind: 'SetPing'; readonly private: boolean }
 
 export const SetScoreShape: RecordShape = {
@@ -71,7 +70,6 @@ const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
 const ScoreRequested$ = maker<ScoreRequested>('kind', 'resource', 'machine')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
-/** spec/cluster/models/attributes.mu:23 */
 export function unscored(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -80,7 +78,6 @@ export function unscored(given2: Cluster): Cluster {
   })
 }
 
-/** spec/cluster/models/attributes.mu:26 */
 export function one(): AttributeValue {
   return AttributeValue$({ exact: '1', parsed: valueOne, promotion: null, health: false })
 }
@@ -136,18 +133,15 @@ function react(name: string): Reaction<AttributeCallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/attributes.mu:49 */
 function onAttributeUpdated(x: AttributeCallsWork): void {
   const { state } = x
   state.answers = x.wrote(1, int(state.answers + 1, '49:36'))
 }
 
-/** spec/cluster/models/attributes.mu:50 */
 function onSetScore(x: AttributeCallsWork, { node }: SetScore): void {
   score(x, node)
 }
 
-/** spec/cluster/models/attributes.mu:51 */
 function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void {
   const { self } = x
   update(
@@ -162,7 +156,6 @@ function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void 
   )
 }
 
-/** spec/cluster/models/attributes.mu:54 */
 function onRun(x: AttributeCallsWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(2, job.task === taskPromote)) {
@@ -179,7 +172,6 @@ function onRun(x: AttributeCallsWork, { job }: Run): void {
   } else {}
 }
 
-/** spec/cluster/models/attributes.mu:60 */
 function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
   const { state } = x
   if (!x.asked(7, msg.kind === 'Fenced')) return x.refuse(7) // the input does not report a fenced node
@@ -190,14 +182,12 @@ function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
   } else {}
 }
 
-/** spec/cluster/models/attributes.mu:40 */
 function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
   const { state } = x
   state.calls = x.wrote(0, int(state.calls + 1, '41:14'))
   x.emit(UpdateAttribute$({ kind: 'UpdateAttribute', id: state.calls, update: given2 }))
 }
 
-/** spec/cluster/models/attributes.mu:44 */
 function score(x: AttributeCallsWork, node: NodeId): void {
   x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
   const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
@@ -248,7 +238,7 @@ const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
   draft: (before, write) => produce<AttributeCallsState, Open<AttributeCallsState>>(before, write),
 }
 
-/** Simulates the agents' calls of `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:29) */
+/** Simulates the agents' calls of `crm_master` and `attrd_updater`. */
 export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
   hears: AttributeUpdated | SetScore | SetPing | Run | Announced,
   emits: UpdateAttribute | ScoreRequested | PromotedByScore,
@@ -257,7 +247,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'cluster/models/attributes',
-  hash: '3bd1ca622c94619cf890fc85dd567b5d2f0b3502f686c62d68be68e226778448',
+  hash: $hashes['cluster/models/attributes.AttributeCalls'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -67,17 +67,14 @@ const Places$ = maker<Constraint>('kind', '_1')
 
 export const whenever: Rule = Known$({ kind: 'Known', holds: true })
 
-/** spec/cluster/models/cibs.mu:10 */
 export function value(t: string, truth: boolean | null, ms: number | null): Value {
   return Value$({ text: t, truth, score: null, ms, number: null, thousandths: null })
 }
 
-/** spec/cluster/models/cibs.mu:12 */
 export function set(values: SortedMap<string, Value>): List<Block> {
   return List.of<Block>(Block$({ rule: whenever, values }))
 }
 
-/** spec/cluster/models/cibs.mu:14 */
 export function trialNode(name2: string): NodeEntry {
   return NodeEntry$({
     name: name2,
@@ -90,10 +87,7 @@ export function trialNode(name2: string): NodeEntry {
   })
 }
 
-/**
- * A CIB with one resource, `web`, that may run on any node. `watched` lists the intervals of its monitors.
- * (spec/cluster/models/cibs.mu:26)
- */
+/** A CIB with one resource, `web`, that may run on any node. `watched` lists the intervals of its monitors. */
 export function trial(names: List<string>, fencing: boolean, watched: List<number>): Cib {
   return Cib$({
     now: 0,
@@ -134,7 +128,6 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
   })
 }
 
-/** spec/cluster/models/cibs.mu:53 */
 export function cluster(fencing: boolean, watched: List<number>): Cluster {
   return Cluster$({
     source: '',
@@ -143,7 +136,7 @@ export function cluster(fencing: boolean, watched: List<number>): Cluster {
   })
 }
 
-/** The fenced cluster with one, two or three nodes. (spec/cluster/models/cibs.mu:57) */
+/** The fenced cluster with one, two or three nodes. */
 export function sized(count: number): Cluster {
   return Cluster$({
     source: '',
@@ -152,7 +145,6 @@ export function sized(count: number): Cluster {
   })
 }
 
-/** spec/cluster/models/cibs.mu:64 */
 export function withOption(given2: Cluster, name2: string, on: boolean): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -161,15 +153,12 @@ export function withOption(given2: Cluster, name2: string, on: boolean): Cluster
   })
 }
 
-/**
- * A cluster without resources, in which only the configuration is left to explore.
- * (spec/cluster/models/cibs.mu:68)
- */
+/** A cluster without resources, in which only the configuration is left to explore. */
 export function bare(count: number): Cluster {
   return alter(sized(count), { cib: alter(sized(count).cib, { resources: List.of<ResourceEntry>() }) })
 }
 
-/** `web` as a promotable clone, which every node may promote. (spec/cluster/models/cibs.mu:71) */
+/** `web` as a promotable clone, which every node may promote. */
 export function promotable(given2: Cluster, notify: boolean): Cluster {
   const web = itemAt(given2.cib.resources, 0, '72:13')
   const meta = set(mapOf<string, Value>([['promotable', value('', true, null)], ['notify', value('', notify, null)]]))
@@ -188,7 +177,7 @@ export function promotable(given2: Cluster, notify: boolean): Cluster {
   })
 }
 
-/** `web` depends on the ticket `shop`. (spec/cluster/models/cibs.mu:83) */
+/** `web` depends on the ticket `shop`. */
 export function ticketed(given2: Cluster, loss: string): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -199,12 +188,12 @@ export function ticketed(given2: Cluster, loss: string): Cluster {
   })
 }
 
-/** `web` has a recurring monitor. (spec/cluster/models/cibs.mu:89) */
+/** `web` has a recurring monitor. */
 export function monitored(given2: Cluster): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: cluster(true, List.of<number>(1000)).cib.resources }) })
 }
 
-/** Sets a meta-attribute of `web`. (spec/cluster/models/cibs.mu:93) */
+/** Sets a meta-attribute of `web`. */
 export function withResourceOption(given2: Cluster, name2: string, setting: Value): Cluster {
   let given3: Cluster = given2
   for (const r2 of indices(given3.cib.resources).items.filter(
@@ -226,28 +215,20 @@ export function withResourceOption(given2: Cluster, name2: string, setting: Valu
   return given3
 }
 
-/** spec/cluster/models/cibs.mu:100 */
 export function unmanaged(given2: Cluster): Cluster {
   return withResourceOption(given2, 'is-managed', value('false', false, null))
 }
 
-/**
- * `web` has other parameters. The meta-attribute `definition` labels them (see `cluster/disruptions`).
- * (spec/cluster/models/cibs.mu:102)
- */
+/** `web` has other parameters. The meta-attribute `definition` labels them (see `cluster/disruptions`). */
 export function redefined(given2: Cluster, label: string): Cluster {
   return withResourceOption(given2, 'definition', value(label, null, null))
 }
 
-/**
- * Adds the resource `address`, which starts after the promotion of the clone.
- * (spec/cluster/models/cibs.mu:105)
- */
+/** Adds the resource `address`, which starts after the promotion of the clone. */
 export function withAddress(given2: Cluster): Cluster {
   return withAddressAfter(given2, taskPromote)
 }
 
-/** spec/cluster/models/cibs.mu:106 */
 export function withAddressAfter(given2: Cluster, task: string): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -274,7 +255,7 @@ export function withAddressAfter(given2: Cluster, task: string): Cluster {
   return given3
 }
 
-/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:122) */
+/** Adds an unrelated resource whose start never ends. */
 export function withStuck(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -283,7 +264,6 @@ export function withStuck(given2: Cluster): Cluster {
   })
 }
 
-/** spec/cluster/models/cibs.mu:127 */
 export function withDisabled(given2: Cluster, device: string): Cluster {
   const entry = alter(itemAt(given2.cib.resources, 0, '128:15'), {
     name: device,
@@ -293,7 +273,7 @@ export function withDisabled(given2: Cluster, device: string): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
 }
 
-/** Every resource requires unfencing. (spec/cluster/models/cibs.mu:137) */
+/** Every resource requires unfencing. */
 export function requiringUnfencing(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -304,7 +284,6 @@ export function requiringUnfencing(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/cibs.mu:141 */
 export function inMaintenance(given2: Cluster, host: number): Cluster {
   let changed: Cluster = given2
   changed = alter(changed, {
@@ -325,12 +304,10 @@ export function inMaintenance(given2: Cluster, host: number): Cluster {
   return changed
 }
 
-/** spec/cluster/models/cibs.mu:148 */
 export function frozen(given2: Cluster): Cluster {
   return withQuorumPolicy(given2, 'freeze')
 }
 
-/** spec/cluster/models/cibs.mu:149 */
 export function withQuorumPolicy(given2: Cluster, policy: string): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -342,7 +319,7 @@ export function withQuorumPolicy(given2: Cluster, policy: string): Cluster {
   })
 }
 
-/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:155) */
+/** Sets the promotable clone's target role to unpromoted. */
 export function unpromoted(given2: Cluster): Cluster {
   let cib: Cib = given2.cib
   cib = alter(cib, {
@@ -361,10 +338,7 @@ export function unpromoted(given2: Cluster): Cluster {
   return alter(given2, { cib })
 }
 
-/**
- * `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
- * (spec/cluster/models/cibs.mu:162)
- */
+/** `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`. */
 export function promotionTicketed(given2: Cluster, notify: boolean): Cluster {
   let cluster2: Cluster = promotable(given2, notify)
   cluster2 = alter(cluster2, {
@@ -377,7 +351,7 @@ export function promotionTicketed(given2: Cluster, notify: boolean): Cluster {
   return cluster2
 }
 
-/** Lowers `clone-max` of the promotable clone to 1. (spec/cluster/models/cibs.mu:169) */
+/** Lowers `clone-max` of the promotable clone to 1. */
 export function withOneInstance(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -398,12 +372,11 @@ export function withOneInstance(given2: Cluster): Cluster {
   return given3
 }
 
-/** The first resource prefers the node `b`. (spec/cluster/models/cibs.mu:175) */
+/** The first resource prefers the node `b`. */
 export function preferringB(given2: Cluster): Cluster {
   return preferring(given2, 0, 'b')
 }
 
-/** spec/cluster/models/cibs.mu:176 */
 export function preferring(given2: Cluster, resource: number, node: string): Cluster {
   let given3: Cluster = given2
   const rule = Attribute$({
@@ -428,7 +401,7 @@ export function preferring(given2: Cluster, resource: number, node: string): Clu
   return given3
 }
 
-/** The promotable `web` has a monitor for each role. (spec/cluster/models/cibs.mu:191) */
+/** The promotable `web` has a monitor for each role. */
 export function monitoredByRole(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -456,7 +429,7 @@ export function monitoredByRole(given2: Cluster): Cluster {
   return given3
 }
 
-/** Adds an operation with this `on-fail` to the last resource. (spec/cluster/models/cibs.mu:199) */
+/** Adds an operation with this `on-fail` to the last resource. */
 export function withOnFail(cluster2: Cluster, task: string, interval: number, policy: string): Cluster {
   let cluster3: Cluster = cluster2
   const e = size(cluster3.cib.resources) - 1

@@ -18,6 +18,7 @@ import { type SortedMap, type SortedSet, same } from '../../../src/core/value.ts
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type InForce, InForceShape } from '../../cluster/properties.ts'
 import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
+import { $hashes } from '../../hashes.ts'
 
 /**
  * Checks `cluster/replication/commits`: a change that a fault interrupts does not appear after the cluster has done without it.
@@ -60,7 +61,6 @@ function react(name: string): Reaction<NoRevivalWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/commits.mu:15 */
 function onInForce(x: NoRevivalWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -92,15 +92,12 @@ const rules: Rules<NoRevivalConfig, NoRevivalState> = {
   draft: (before, write) => produce<NoRevivalState, Open<NoRevivalState>>(before, write),
 }
 
-/**
- * A quorate ring uses the revision of each earlier one, or a revision that was made since.
- * (spec/cluster/models/commits.mu:11)
- */
+/** A quorate ring uses the revision of each earlier one, or a revision that was made since. */
 export const NoRevival: Machine<NoRevivalConfig, NoRevivalState> = {
   kind: 'monitor',
   name: 'NoRevival',
   module: 'cluster/models/commits',
-  hash: 'c84f4a303860d4ed41b5708592095980f9b791dc25f04cf836e5637a10f9d03e',
+  hash: $hashes['cluster/models/commits.NoRevival'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -35,6 +35,7 @@ import {
 import { sized, value, withOption } from '../../cluster/models/cibs.ts'
 import { probe } from '../../cluster/models/world.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
 import { exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
@@ -56,7 +57,6 @@ export const stopTimeout: number = 300000
 
 /**
  * A cluster without fencing, whose only resource is a group of these primitives. They have a long timeout for their stops.
- * (spec/cluster/models/deletions.mu:22)
  */
 export function grouped(count: number, names: List<string>): Cluster {
   const cluster = withOption(sized(count), 'stonith-enabled', false)
@@ -135,7 +135,6 @@ function react(name: string): Reaction<ServicesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/deletions.mu:54 */
 function onStart(x: ServicesWork): void {
   const { state } = x
   if (x.asked(0, size(state.started) !== 0)) {
@@ -147,14 +146,12 @@ function onStart(x: ServicesWork): void {
   }
 }
 
-/** spec/cluster/models/deletions.mu:59 */
 function onRun(x: ServicesWork, { job }: Run): void {
   const { state } = x
   state.wasHurried = x.wrote(1, state.wasHurried || job.task === taskStop && job.timeout !== stopTimeout)
   x.arm(takes(job), 1000)
 }
 
-/** spec/cluster/models/deletions.mu:63 */
 function onTakes(x: ServicesWork, { job }: Takes): void {
   const { config, state } = x
   if (x.asked(2, job.task === taskMonitor)) {
@@ -173,23 +170,19 @@ function onTakes(x: ServicesWork, { job }: Takes): void {
   report(x, job, fails ? exitError : exitOk)
 }
 
-/** spec/cluster/models/deletions.mu:79 */
 function onCompareParameters(x: ServicesWork, { job }: CompareParameters): void {
   x.emit(ParametersCompared$({ kind: 'ParametersCompared', job, change: 'Same' }))
 }
 
-/** spec/cluster/models/deletions.mu:80 */
 function onTicketStopped(x: ServicesWork): void {
   const { state } = x
   state.wasReleasedEarly = x.wrote(10, state.wasReleasedEarly || size(state.active) !== 0)
 }
 
-/** spec/cluster/models/deletions.mu:81 */
 function report(x: ServicesWork, job: Job, code: number): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
-/** spec/cluster/models/deletions.mu:52 */
 function serviceOf(job: Job): string {
   return job.name === 'mount' ? 'files' : job.name
 }
@@ -233,7 +226,6 @@ const rules: Rules<ServicesConfig, ServicesState> = {
 
 /**
  * The agents of a web server and its file system, which has the name `files` or `mount`. Any other name is an address.
- * (spec/cluster/models/deletions.mu:35)
  */
 export const Services: Machine<ServicesConfig, ServicesState, {
   hears: Run | CompareParameters | TicketStopped,
@@ -243,7 +235,7 @@ export const Services: Machine<ServicesConfig, ServicesState, {
   kind: 'machine',
   name: 'Services',
   module: 'cluster/models/deletions',
-  hash: '3b0eca84227445e1476cbd4c7dcc3feca1ee3536c70582eacc7112a9dfd9db77',
+  hash: $hashes['cluster/models/deletions.Services'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -36,6 +36,7 @@ import {
 import { value } from '../../cluster/models/cibs.ts'
 import { isClean, isOnline } from '../../cluster/peers.ts'
 import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Constraint, Location } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
 import { promoted } from '../../policy/state.ts'
@@ -59,10 +60,10 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 const file = 'spec/cluster/models/drbd.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** This node notices that its replication link is gone. (spec/cluster/models/drbd.mu:32) */
+/** This node notices that its replication link is gone. */
 export type LinkLost = Rec & { readonly kind: 'LinkLost' }
 
-/** The primary has acknowledged a write that its peer does not have. (spec/cluster/models/drbd.mu:34) */
+/** The primary has acknowledged a write that its peer does not have. */
 export type WroteAlone = Rec & { readonly kind: 'WroteAlone' }
 
 export const LinkLostShape: RecordShape = { kind: 'record', name: 'LinkLost', tag: true, fields: [] }
@@ -82,7 +83,7 @@ export const pingId: number = -1
 
 export const banId: number = -2
 
-/** The constraint that the handler adds: only this node may be promoted. (spec/cluster/models/drbd.mu:37) */
+/** The constraint that the handler adds: only this node may be promoted. */
 export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
   let given3: Cluster = given2
   const rule = Attribute$({
@@ -170,53 +171,45 @@ function reactOfFencePeerHandler(name: string, phase: FencePeerHandlerPhase): Re
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/drbd.mu:74 */
 function onRegular(x: FencePeerHandlerWork, { members }: Regular): void {
   const { state } = x
   state.peerIsMember = x.wrote(5, size(members) === 2)
   state.peerIsFenced = x.wrote(6, false)
 }
 
-/** spec/cluster/models/drbd.mu:78 */
 function onSynchronized(x: FencePeerHandlerWork, { cluster: given2 }: Synchronized): void {
   const { state } = x
   state.cluster = x.wrote(7, given2)
 }
 
-/** spec/cluster/models/drbd.mu:79 */
 function onReconfigured(x: FencePeerHandlerWork, { cluster: given2 }: Reconfigured): void {
   const { state } = x
   state.cluster = x.wrote(8, given2)
 }
 
-/** spec/cluster/models/drbd.mu:80 */
 function onPlanned(x: FencePeerHandlerWork, { cluster: given2 }: Planned): void {
   const { state } = x
   state.peerIsFenced = x.wrote(9, given2.cib.nodes.items.some(node => !isOnline(node) && isClean(node)))
   banLostNode(x)
 }
 
-/** spec/cluster/models/drbd.mu:84 */
 function onActivated(x: FencePeerHandlerWork, { role }: Activated): void {
   const { state } = x
   state.primary = x.wrote(10, state.primary || role.promoted)
   ping(x)
 }
 
-/** spec/cluster/models/drbd.mu:88 */
 function onDeactivated(x: FencePeerHandlerWork): void {
   const { state } = x
   state.primary = x.wrote(11, false)
 }
 
-/** spec/cluster/models/drbd.mu:89 */
 function onLinkLost(x: FencePeerHandlerWork): void {
   const { state } = x
   state.connected = x.wrote(12, false)
   ping(x)
 }
 
-/** spec/cluster/models/drbd.mu:100 */
 function onAnswer(x: FencePeerHandlerWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(13, id === pingId && done2 && state.peerIsMember)) {
@@ -235,7 +228,7 @@ function onAnswer(x: FencePeerHandlerWork, { id, done: done2 }: Answer): void {
   }
 }
 
-/** `crmadmin -S` succeeds only if the peer really answers. (spec/cluster/models/drbd.mu:95) */
+/** `crmadmin -S` succeeds only if the peer really answers. */
 function ping(x: FencePeerHandlerWork): void {
   const { state } = x
   if (!x.asked(0, state.phase === 'Idle' && state.primary && !state.connected)) return // the handler is not called
@@ -243,7 +236,6 @@ function ping(x: FencePeerHandlerWork): void {
   x.emit(Ask$({ kind: 'Ask', id: pingId, order: Barrier$({ kind: 'Barrier' }) }))
 }
 
-/** spec/cluster/models/drbd.mu:112 */
 function banLostNode(x: FencePeerHandlerWork): void {
   const { config, state } = x
   if (!x.asked(2, state.phase === 'Waiting' && (state.peerIsFenced || config.impatient))) return // the handler waits
@@ -251,7 +243,6 @@ function banLostNode(x: FencePeerHandlerWork): void {
   ban(x)
 }
 
-/** spec/cluster/models/drbd.mu:117 */
 function ban(x: FencePeerHandlerWork): void {
   const { self, state } = x
   if (!x.asked(4, state.cluster !== null)) return // the node has no CIB yet
@@ -316,7 +307,6 @@ const rulesOfFencePeerHandler: Rules<FencePeerHandlerConfig, FencePeerHandlerSta
   draft: (before, write) => produce<FencePeerHandlerState, Open<FencePeerHandlerState>>(before, write),
 }
 
-/** spec/cluster/models/drbd.mu:61 */
 export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerState, {
   hears: Regular | Synchronized | Reconfigured | Planned | Activated | Deactivated | LinkLost | Answer,
   emits: Ask | WroteAlone,
@@ -325,7 +315,7 @@ export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerS
   kind: 'machine',
   name: 'FencePeerHandler',
   module: 'cluster/models/drbd',
-  hash: 'f6ed6eace5606ef107f2ca429be913def911645d58ac86a3e49ada4bea1894a2',
+  hash: $hashes['cluster/models/drbd.FencePeerHandler'],
   config: settingsOfFencePeerHandler.fields,
   phases: ['Idle', 'Pinging', 'Waiting', 'BanningMember', 'BanningLostNode', 'Done'],
   state: rulesOfFencePeerHandler.state,
@@ -387,14 +377,12 @@ function reactOfNoOutdatedPrimary(name: string): Reaction<NoOutdatedPrimaryWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/drbd.mu:128 */
 function onWroteAlone(x: NoOutdatedPrimaryWork, node: NodeId): void {
   const { state } = x
   x.assert(0, 'current', subset(state.writers, setOf<NodeId>([node])))
   state.writers = x.wrote(1, setOf<NodeId>([node]))
 }
 
-/** spec/cluster/models/drbd.mu:132 */
 function onActivatedOfNoOutdatedPrimary(x: NoOutdatedPrimaryWork, { role }: Activated, node: NodeId): void {
   const { state } = x
   x.assert(2, 'current', !role.promoted || subset(state.writers, setOf<NodeId>([node])))
@@ -421,15 +409,12 @@ const rulesOfNoOutdatedPrimary: Rules<NoOutdatedPrimaryConfig, NoOutdatedPrimary
   draft: (before, write) => produce<NoOutdatedPrimaryState, Open<NoOutdatedPrimaryState>>(before, write),
 }
 
-/**
- * The copies do not resynchronise in these models, so after such a write only that node's copy is current.
- * (spec/cluster/models/drbd.mu:124)
- */
+/** The copies do not resynchronise in these models, so after such a write only that node's copy is current. */
 export const NoOutdatedPrimary: Machine<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState> = {
   kind: 'monitor',
   name: 'NoOutdatedPrimary',
   module: 'cluster/models/drbd',
-  hash: '4a43abc1eeb380f7565d63273a3b0de0bdd18070a538f19a9d54f54905e2c17a',
+  hash: $hashes['cluster/models/drbd.NoOutdatedPrimary'],
   config: settingsOfNoOutdatedPrimary.fields,
   phases: [],
   state: rulesOfNoOutdatedPrimary.state,

@@ -30,6 +30,7 @@ import {
 } from '../../cluster/messages.ts'
 import { type Command, CommandShape, type Wish, WishShape } from '../../cluster/models/world.ts'
 import { type Own, awaitsComparison, withOutdatedParameters } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import type { History, Outcome } from '../../policy/cib.ts'
 import type { Synapse } from '../../policy/scheduler.ts'
 import { predictTransition } from '../../survival/dry-run.ts'
@@ -45,7 +46,7 @@ import { type Situation, withNodeFlag } from '../../survival/situation.ts'
 const file = 'spec/cluster/models/dry-run.mu'
 const { itemAt, replaceAt, round, valueAt } = partialOps(file)
 
-/** Makes a dry run of a request, and then the request itself. (spec/cluster/models/dry-run.mu:14) */
+/** Makes a dry run of a request, and then the request itself. */
 export type Preview = Rec & { readonly kind: 'Preview'; readonly wish: Wish }
 
 export const PreviewShape: RecordShape = {
@@ -61,7 +62,7 @@ const Clock$ = maker<Clock>('kind', 'now')
 const Predicted$ = maker<Predicted>('kind', 'actions')
 const Command$ = maker<Command>('kind', 'wish')
 
-/** The history after a change of parameters that the agent cannot reload. (spec/cluster/models/dry-run.mu:17) */
+/** The history after a change of parameters that the agent cannot reload. */
 export function needingRestart(own: Own): Own {
   const changed = withOutdatedParameters(own, setOf<string>(['web']))
   return alter(changed, {
@@ -78,10 +79,7 @@ export function needingRestart(own: Own): Own {
   })
 }
 
-/**
- * The state in which a request on the first node leaves the cluster, before the cluster reacts.
- * (spec/cluster/models/dry-run.mu:31)
- */
+/** The state in which a request on the first node leaves the cluster, before the cluster reacts. */
 export function afterRequest(state2: Situation, wish: Wish): Situation {
   let state3: Situation = state2
   if (wish === 'Cleanup') {
@@ -105,7 +103,6 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
   return state3
 }
 
-/** spec/cluster/models/dry-run.mu:41 */
 export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let state2: Situation = afterRequest(asRecorded(cluster.cib), wish)
@@ -183,7 +180,6 @@ function react(name: string): Reaction<ForecasterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/dry-run.mu:65 */
 function onPreview(x: ForecasterWork, { wish }: Preview): void {
   const { state } = x
   if (!x.asked(0, state.previewed === null && !state.unanswered)) return x.refuse(0) // one command at a time
@@ -191,7 +187,6 @@ function onPreview(x: ForecasterWork, { wish }: Preview): void {
   x.emit(Clock$({ kind: 'Clock', now: 0 }))
 }
 
-/** spec/cluster/models/dry-run.mu:70 */
 function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   const { state } = x
   if (!x.asked(2, state.previewed !== null)) return x.refuse(2) // no dry run waits for an idle cluster
@@ -205,7 +200,6 @@ function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   } else {}
 }
 
-/** spec/cluster/models/dry-run.mu:77 */
 function onAnswer(x: ForecasterWork): void {
   const { state } = x
   state.unanswered = x.wrote(6, false)
@@ -239,7 +233,6 @@ const rules: Rules<ForecasterConfig, ForecasterState> = {
 
 /**
  * A clock tick at the recheck interval makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
- * (spec/cluster/models/dry-run.mu:60)
  */
 export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   hears: Preview | Planned | Answer,
@@ -249,7 +242,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '07aa214f8356bea4db0cc7e6c945e5486583607872c27155fd5fc1db9815b9fe',
+  hash: $hashes['cluster/models/dry-run.Forecaster'],
   config: settings.fields,
   phases: [],
   state: rules.state,

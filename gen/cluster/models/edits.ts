@@ -36,6 +36,7 @@ import { bare } from '../../cluster/models/cibs.ts'
 import { type SaveCib, SaveCibShape, type Stale, StaleShape } from '../../cluster/replication.ts'
 import { type NoSpace, NoSpaceShape } from '../../cluster/replication/storage.ts'
 import { type Revision, RevisionShape } from '../../cluster/revisions.ts'
+import { $hashes } from '../../hashes.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
@@ -45,10 +46,8 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/edits.mu'
 const { itemAt } = partialOps(file)
 
-/** spec/cluster/models/edits.mu:13 */
 export type Write = Rec & { readonly kind: 'Write' }
 
-/** spec/cluster/models/edits.mu:15 */
 export type Verdict = 'Open' | 'Written' | 'Outdated' | 'Unconfirmed' | 'Refused'
 
 export const WriteShape: RecordShape = { kind: 'record', name: 'Write', tag: true, fields: [] }
@@ -131,32 +130,27 @@ function react(name: string): Reaction<WriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/edits.mu:32 */
 function onStart(x: WriterWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: bare(config.count) }))
 }
 
-/** spec/cluster/models/edits.mu:33 */
 function onQuorumChanged(x: WriterWork, { quorate }: QuorumChanged): void {
   const { state } = x
   state.hasQuorum = x.wrote(0, quorate)
 }
 
-/** spec/cluster/models/edits.mu:34 */
 function onSynchronized(x: WriterWork): void {
   const { state } = x
   x.emit(Serving$({ kind: 'Serving', quorate: state.hasQuorum }))
 }
 
-/** spec/cluster/models/edits.mu:35 */
 function onSaveCib(x: WriterWork, { stored }: SaveCib): void {
   const { state } = x
   state.read = x.wrote(1, take(stored.current.lineage, 1))
   state.authors = x.wrote(2, new List<NodeId>(stored.current.edits.history.items.map(e => e.origin)))
 }
 
-/** spec/cluster/models/edits.mu:39 */
 function onWrite(x: WriterWork): void {
   const { config, self, state } = x
   // it has written, or has nothing to edit
@@ -182,13 +176,11 @@ function onWrite(x: WriterWork): void {
   }))
 }
 
-/** spec/cluster/models/edits.mu:59 */
 function onStale(x: WriterWork): void {
   const { state } = x
   state.verdict = x.wrote(5, 'Outdated')
 }
 
-/** spec/cluster/models/edits.mu:60 */
 function onNoSpace(x: WriterWork, { refused }: NoSpace): void {
   const { state } = x
   if (x.asked(6, refused)) {
@@ -196,7 +188,6 @@ function onNoSpace(x: WriterWork, { refused }: NoSpace): void {
   }
 }
 
-/** spec/cluster/models/edits.mu:63 */
 function onAnswer(x: WriterWork, { done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(8, state.verdict === 'Open')) {
@@ -241,10 +232,7 @@ const rules: Rules<WriterConfig, WriterState> = {
   draft: (before, write) => produce<WriterState, Open<WriterState>>(before, write),
 }
 
-/**
- * Submits one edit of the revision that its node has stored. It also stands in for the controller.
- * (spec/cluster/models/edits.mu:18)
- */
+/** Submits one edit of the revision that its node has stored. It also stands in for the controller. */
 export const Writer: Machine<WriterConfig, WriterState, {
   hears: QuorumChanged | Synchronized | SaveCib | Write | Stale | NoSpace | Answer,
   emits: FirstCib | Serving | Ask,
@@ -253,7 +241,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'e781d924c88150da56c9207b0a255bb7d51c9c9f7c5d8aa8374f9d14941993ee',
+  hash: $hashes['cluster/models/edits.Writer'],
   config: settings.fields,
   phases: [],
   state: rules.state,

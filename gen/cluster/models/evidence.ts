@@ -59,6 +59,7 @@ import {
 import { type Own, OwnShape } from '../../cluster/outcomes.ts'
 import { type Role, RoleShape, activated, deactivated, placesOf, withinLimit } from '../../cluster/properties.ts'
 import { type RemoteStarted, RemoteStartedShape } from '../../cluster/remote-executor.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Cib } from '../../policy/cib.ts'
 import {
   exitNotRunning,
@@ -85,14 +86,12 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 const file = 'spec/cluster/models/evidence.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/evidence.mu:42 */
 export type ResumedController = Rec & {
   readonly kind: 'ResumedController'
   readonly own: Own
   readonly replica: Replica
 }
 
-/** spec/cluster/models/evidence.mu:43 */
 export type ResumedRemoteExecutor = Rec & { readonly kind: 'ResumedRemoteExecutor' }
 
 export const ResumedControllerShape: RecordShape = {
@@ -113,7 +112,6 @@ const Role$ = maker<Role>('resource', 'promoted')
 
 /**
  * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
- * (spec/cluster/models/evidence.mu:21)
  */
 export function limitsIn(work: Work_): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
@@ -136,7 +134,6 @@ export function limitsIn(work: Work_): SortedMap<Role, number> {
 
 /**
  * Whether fencing may leave a node running without its storage. Its resources then stay active, and do not count.
- * (spec/cluster/models/evidence.mu:39)
  */
 export function mayIsolate(cib: Cib): boolean {
   return cib.resources.items.some(r => r.class === 'stonith' && providedBy(cib, r) === 'unfencing')
@@ -241,7 +238,6 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:93 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.limits = x.wrote(10, put(state.limits, node, limitsIn(transition.work)))
@@ -254,7 +250,6 @@ function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeI
   state.crashed = x.wrote(15, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/evidence.mu:101 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
@@ -295,7 +290,6 @@ function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: No
 
 /**
  * An agent's metadata may make a device a fabric device, whatever the CIB says. Such a device is never told to reboot.
- * (spec/cluster/models/evidence.mu:125)
  */
 function onShoot(x: RecordedActivityWork, { action }: Shoot, node: NodeId): void {
   const { state } = x
@@ -304,7 +298,6 @@ function onShoot(x: RecordedActivityWork, { action }: Shoot, node: NodeId): void
   }
 }
 
-/** spec/cluster/models/evidence.mu:128 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
@@ -315,7 +308,6 @@ function onFencingOver(
   }
 }
 
-/** spec/cluster/models/evidence.mu:131 */
 function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announced, node: NodeId): void {
   const { state } = x
   matched: {
@@ -353,7 +345,6 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   }
 }
 
-/** spec/cluster/models/evidence.mu:149 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   const { state } = x
   if (!x.asked(36, order.kind === 'ConfirmFenced')) return x.refuse(36) // the input does not report a fenced node
@@ -368,7 +359,6 @@ function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:158 */
 function onConfirmationDecided(
   x: RecordedActivityWork,
   { confirmation, instances }: ConfirmationDecided,
@@ -380,7 +370,6 @@ function onConfirmationDecided(
   state.active = x.wrote(38, deactivated(state.active, ended, confirmation.node))
 }
 
-/** spec/cluster/models/evidence.mu:163 */
 function onRegular(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   for (const role of pairs(state.declaredOff).filter(
@@ -396,7 +385,6 @@ function onRegular(x: RecordedActivityWork, node: NodeId): void {
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:174)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -408,7 +396,6 @@ function onCrash(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:178 */
 function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
@@ -416,7 +403,6 @@ function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   state.limits = x.wrote(44, dropKeys(state.limits, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:183 */
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
@@ -425,7 +411,6 @@ function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:187 */
 function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   if (x.asked(46, has(state.unrecorded, node))) {
@@ -433,12 +418,10 @@ function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:190 */
 function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
   recordedAgain(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:191 */
 function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
   const { state } = x
   recordedAgain(x, node)
@@ -473,7 +456,6 @@ function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedC
   }
 }
 
-/** spec/cluster/models/evidence.mu:68 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.presumedEnded = x.wrote(0, deactivated(state.presumedEnded, keysOf(state.presumedEnded), node))
@@ -481,14 +463,12 @@ function clear(x: RecordedActivityWork, node: NodeId): void {
   state.begun = x.wrote(2, deactivated(state.begun, keysOf(state.begun), node))
 }
 
-/** spec/cluster/models/evidence.mu:75 */
 function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
   for (const node of nodes.items) {
     clear(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:78 */
 function presumeEnded(x: RecordedActivityWork): void {
   const { state } = x
   const before2 = mapOf<Role, SortedSet<NodeId>>(
@@ -507,17 +487,13 @@ function presumeEnded(x: RecordedActivityWork): void {
   )
 }
 
-/**
- * The node may know of stops and fencings that no recorded member has delivered.
- * (spec/cluster/models/evidence.mu:88)
- */
+/** The node may know of stops and fencings that no recorded member has delivered. */
 function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   presumeEnded(x)
   state.unrecorded = x.wrote(4, without(state.unrecorded, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:141 */
 function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId): void {
   const { state } = x
   clear(x, target)
@@ -526,7 +502,6 @@ function fenced(x: RecordedActivityWork, target: NodeId, fencer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:145 */
 function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   const { state } = x
   state.presumedEnded = x.wrote(
@@ -536,13 +511,11 @@ function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   state.active = x.wrote(8, deactivated(state.active, only(keysOf(state.active), r2 => r2.resource === resource), node))
 }
 
-/** spec/cluster/models/evidence.mu:170 */
 function believeOff(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.declaredOff = x.wrote(9, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
 }
 
-/** spec/cluster/models/evidence.mu:73 */
 function counted({ state }: RecordedActivityReading, role: Role): SortedMap<Role, SortedSet<NodeId>> {
   return state.isolates
     ? mapOf<Role, SortedSet<NodeId>>([[role, intersect(placesOf(state.active, role), placesOf(state.begun, role))]])
@@ -654,13 +627,12 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 
 /**
  * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
- * (spec/cluster/models/evidence.mu:46)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: '936c819a9c201e218eaee72cc44e8aa4eed483b07386706c5b596901c95ba74f',
+  hash: $hashes['cluster/models/evidence.RecordedActivity'],
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -746,13 +718,11 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:220 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(3, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:223 */
 function onShootOfRecordedFencing(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(4, action === 'off')) {
@@ -763,7 +733,6 @@ function onShootOfRecordedFencing(x: RecordedFencingWork, { node: target, action
   }
 }
 
-/** spec/cluster/models/evidence.mu:229 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -777,27 +746,21 @@ function onFencingOverOfRecordedFencing(
   state.switchedOff = x.wrote(11, without(state.switchedOff, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:234 */
 function onFirstCibOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:235 */
 function onRemoteStartedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/**
- * It may have restarted. Only the next plan shows how the cluster fences.
- * (spec/cluster/models/evidence.mu:237)
- */
+/** It may have restarted. Only the next plan shows how the cluster fences. */
 function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   started(x, node)
   state.isolates = x.wrote(12, true)
 }
 
-/** spec/cluster/models/evidence.mu:246 */
 function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -807,7 +770,6 @@ function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular
   )
 }
 
-/** spec/cluster/models/evidence.mu:249 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -817,13 +779,11 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/cluster/models/evidence.mu:252 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(15, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:241 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -870,13 +830,12 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:211)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: '4d9ef6e91dc283b944082e43efd243a606a281603fad660f1d6efd91441b0fb1',
+  hash: $hashes['cluster/models/evidence.RecordedFencing'],
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

@@ -29,6 +29,7 @@ import {
   type Synchronized,
   SynchronizedShape,
 } from '../../cluster/messages.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Constraint, Location, Ticket } from '../../policy/cib.ts'
 import { promoted, unknown_ } from '../../policy/state.ts'
 import type { Rule } from '../../policy/values.ts'
@@ -38,13 +39,10 @@ import type { Rule } from '../../policy/values.ts'
 const file = 'spec/cluster/models/failed-plans.mu'
 const { int, itemAt } = partialOps(file)
 
-/** An operator makes the CIB `unplannable`, or undoes that. (spec/cluster/models/failed-plans.mu:36) */
+/** An operator makes the CIB `unplannable`, or undoes that. */
 export type ToggleCib = Rec & { readonly kind: 'ToggleCib' }
 
-/**
- * This member's copy alone becomes `unplannable`, until the next change of the CIB.
- * (spec/cluster/models/failed-plans.mu:38)
- */
+/** This member's copy alone becomes `unplannable`, until the next change of the CIB. */
 export type SpoilCopy = Rec & { readonly kind: 'SpoilCopy' }
 
 export const ToggleCibShape: RecordShape = { kind: 'record', name: 'ToggleCib', tag: true, fields: [] }
@@ -60,10 +58,7 @@ const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
 const Configure$ = maker<Order>('kind', 'cluster', 'changed')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 
-/**
- * A location for a resource that does not exist is a runtime error in the scheduler.
- * (spec/cluster/models/failed-plans.mu:22)
- */
+/** A location for a resource that does not exist is a runtime error in the scheduler. */
 export function unplannable(given2: Cluster): Cluster {
   let given3: Cluster = given2
   const location = Location$({
@@ -81,7 +76,6 @@ export function unplannable(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/failed-plans.mu:186 */
 export function demotingAtLoss(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -138,7 +132,6 @@ function react(name: string): Reaction<SpoilerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/failed-plans.mu:46 */
 function onSynchronized(x: SpoilerWork, { cluster }: Synchronized): void {
   const { state } = x
   if (x.asked(0, size(state.original) === 0)) {
@@ -149,7 +142,6 @@ function onSynchronized(x: SpoilerWork, { cluster }: Synchronized): void {
   }
 }
 
-/** spec/cluster/models/failed-plans.mu:50 */
 function onToggleCib(x: SpoilerWork): void {
   const { state } = x
   if (!x.asked(3, size(state.original) !== 0)) return x.refuse(3) // the daemon has no CIB yet
@@ -165,7 +157,6 @@ function onToggleCib(x: SpoilerWork): void {
   }))
 }
 
-/** spec/cluster/models/failed-plans.mu:57 */
 function onSpoilCopy(x: SpoilerWork): void {
   const { state } = x
   if (!x.asked(6, state.toggles === 0)) return x.refuse(6) // the operator has acted already
@@ -205,7 +196,6 @@ const rules: Rules<SpoilerConfig, SpoilerState> = {
   draft: (before, write) => produce<SpoilerState, Open<SpoilerState>>(before, write),
 }
 
-/** spec/cluster/models/failed-plans.mu:40 */
 export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   hears: Synchronized | ToggleCib | SpoilCopy,
   emits: Reconfigured | Ask,
@@ -214,7 +204,7 @@ export const Spoiler: Machine<SpoilerConfig, SpoilerState, {
   kind: 'machine',
   name: 'Spoiler',
   module: 'cluster/models/failed-plans',
-  hash: '180a945ab38960182800412dca7288a03f8267ee285f566f01239351f256dd3a',
+  hash: $hashes['cluster/models/failed-plans.Spoiler'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -69,6 +69,7 @@ import {
 import { working } from '../../cluster/models/abstract-ring.ts'
 import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
 import { protocolVersion } from '../../cluster/versions.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /** The fencers of three members switch the two devices of node 4 off and on, while the ring splits and merges. */
@@ -78,17 +79,12 @@ const { int, itemAt } = partialOps(file)
 
 /**
  * Environment inputs. `Demand`: the members of this node's ring receive a request. `Bar`: this node may not use these devices.
- * (spec/cluster/models/fence-consent.mu:13)
  */
 export type Demand = Rec & { readonly kind: 'Demand'; readonly action: string }
 
-/** spec/cluster/models/fence-consent.mu:14 */
 export type Bar = Rec & { readonly kind: 'Bar'; readonly left: boolean; readonly right: boolean }
 
-/**
- * A device has acted. The daemon that made an `orphaned` call has been killed since.
- * (spec/cluster/models/fence-consent.mu:16)
- */
+/** A device has acted. The daemon that made an `orphaned` call has been killed since. */
 export type Acted = Rec & {
   readonly kind: 'Acted'
   readonly device: string
@@ -98,14 +94,10 @@ export type Acted = Rec & {
 
 /**
  * This node's multicasts queue up from now on. They leave one by one at any later time, on whichever ring the node is then.
- * (spec/cluster/models/fence-consent.mu:18)
  */
 export type HoldMulticasts = Rec & { readonly kind: 'HoldMulticasts' }
 
-/**
- * The controller takes the target for fenced. It ignores a result that precedes its sender's report.
- * (spec/cluster/models/fence-consent.mu:20)
- */
+/** The controller takes the target for fenced. It ignores a result that precedes its sender's report. */
 export type FencingAccepted = Rec & { readonly kind: 'FencingAccepted' }
 
 export const DemandShape: RecordShape = {
@@ -240,7 +232,6 @@ function reactOfFencerHost(name: string): Reaction<FencerHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:43 */
 function onBar(x: FencerHostWork, { left, right }: Bar): void {
   const { state } = x
   if (!x.asked(0, !state.demanded)) return x.refuse(0) // the bans are fixed
@@ -254,7 +245,6 @@ function onBar(x: FencerHostWork, { left, right }: Bar): void {
   )
 }
 
-/** spec/cluster/models/fence-consent.mu:47 */
 function onRegular(x: FencerHostWork, { members }: Regular): void {
   const { state } = x
   state.view = x.wrote(2, members)
@@ -264,7 +254,6 @@ function onRegular(x: FencerHostWork, { members }: Regular): void {
   x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: size(state.view) > 1 }) }))
 }
 
-/** spec/cluster/models/fence-consent.mu:54 */
 function onDemand(x: FencerHostWork, { action }: Demand): void {
   const { config, state } = x
   // a request needs quorum, and the reports of all members
@@ -275,13 +264,11 @@ function onDemand(x: FencerHostWork, { action }: Demand): void {
   }))
 }
 
-/** spec/cluster/models/fence-consent.mu:58 */
 function onHoldMulticasts(x: FencerHostWork): void {
   const { state } = x
   state.holding = x.wrote(6, true)
 }
 
-/** spec/cluster/models/fence-consent.mu:59 */
 function onAnnounce(x: FencerHostWork, { word: msg }: Announce): void {
   const { state } = x
   if (x.asked(7, state.holding)) {
@@ -292,10 +279,7 @@ function onAnnounce(x: FencerHostWork, { word: msg }: Announce): void {
   }
 }
 
-/**
- * The controller recognises the reports and requests of an earlier ring, so they are dropped here.
- * (spec/cluster/models/fence-consent.mu:68)
- */
+/** The controller recognises the reports and requests of an earlier ring, so they are dropped here. */
 function onSends(x: FencerHostWork): void {
   const { state } = x
   const isStale = state.outdated > 0 &&
@@ -310,7 +294,6 @@ function onSends(x: FencerHostWork): void {
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:75 */
 function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
   const { state } = x
   matched: {
@@ -355,7 +338,6 @@ function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:91 */
 function onSurvey(x: FencerHostWork, { node }: Survey): void {
   const { config } = x
   const right = alter(working, { name: 'right', automatic: config.fabric })
@@ -370,12 +352,10 @@ function onSurvey(x: FencerHostWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fence-consent.mu:102 */
 function onShoot(x: FencerHostWork, { device, action }: Shoot): void {
   x.arm(acts(device, action), 1000)
 }
 
-/** spec/cluster/models/fence-consent.mu:103 */
 function onActs(x: FencerHostWork, { device, action }: Acts): void {
   const { config } = x
   x.emit(Acted$({ kind: 'Acted', device, action, orphaned: false }))
@@ -431,7 +411,7 @@ const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
   draft: (before, write) => produce<FencerHostState, Open<FencerHostState>>(before, write),
 }
 
-/** Stands in for the controller and the agents. (spec/cluster/models/fence-consent.mu:23) */
+/** Stands in for the controller and the agents. */
 export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
   hears: Bar | Regular | Demand | HoldMulticasts | Announce | GotWord | Survey | Shoot,
   emits: ProtocolAgreed
@@ -449,7 +429,7 @@ export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
   kind: 'machine',
   name: 'FencerHost',
   module: 'cluster/models/fence-consent',
-  hash: '468737a0146985213aa0f0867ceb7720592a8b53df02c3d6f3b6b5bc425f3864',
+  hash: $hashes['cluster/models/fence-consent.FencerHost'],
   config: settingsOfFencerHost.fields,
   phases: [],
   state: rulesOfFencerHost.state,
@@ -547,7 +527,6 @@ function reactOfWiring(name: string): Reaction<WiringWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:122 */
 function onShootOfWiring(x: WiringWork, { device, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, action === 'on')) {
@@ -557,7 +536,6 @@ function onShootOfWiring(x: WiringWork, { device, action }: Shoot, node: NodeId)
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:129 */
 function onCrash(x: WiringWork, node: NodeId): void {
   const { state } = x
   state.orphans = x.wrote(4, union(state.orphans, intersect(state.calling, setOf<NodeId>([node]))))
@@ -565,7 +543,6 @@ function onCrash(x: WiringWork, node: NodeId): void {
   state.missing = x.wrote(6, without(state.missing, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/fence-consent.mu:134 */
 function onActed(x: WiringWork, { device, action, orphaned }: Acted, node: NodeId): void {
   const { state } = x
   if (x.asked(7, orphaned)) {
@@ -582,13 +559,11 @@ function onActed(x: WiringWork, { device, action, orphaned }: Acted, node: NodeI
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:139 */
 function onSwitchOnTimedOut(x: WiringWork, { call }: SwitchOnTimedOut, node: NodeId): void {
   const { state } = x
   state.overdue = x.wrote(13, state.overdue || has(union(state.calling, state.orphans), call.fencer))
 }
 
-/** spec/cluster/models/fence-consent.mu:140 */
 function onFencingOver(x: WiringWork, { action, done: done2 }: FencingOver, node: NodeId): void {
   const { state } = x
   x.assert(14, 'reallyOff', !done2 || action === 'on' || !has(state.missing, node))
@@ -635,13 +610,12 @@ const rulesOfWiring: Rules<WiringConfig, WiringState> = {
 
 /**
  * The true state of the two devices. The models' rings have no network over which the target could report it to `FencedIsOff`.
- * (spec/cluster/models/fence-consent.mu:112)
  */
 export const Wiring: Machine<WiringConfig, WiringState> = {
   kind: 'monitor',
   name: 'Wiring',
   module: 'cluster/models/fence-consent',
-  hash: 'ee6c78ef651b640ba0aad1d1fd79e2c82f6a90160dc6b30a179718ce753a14e6',
+  hash: $hashes['cluster/models/fence-consent.Wiring'],
   config: settingsOfWiring.fields,
   phases: [],
   state: rulesOfWiring.state,
@@ -701,7 +675,6 @@ function reactOfConfinement(name: string): Reaction<ConfinementWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:167 */
 function onFencingAccepted(x: ConfinementWork, node: NodeId): void {
   const { state } = x
   if (x.asked(0, node === 3)) {
@@ -709,7 +682,6 @@ function onFencingAccepted(x: ConfinementWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:170 */
 function onFencingOrdered(x: ConfinementWork, { request }: FencingOrdered, node: NodeId): void {
   const { state } = x
   if (x.asked(2, request.action === 'on')) {
@@ -717,7 +689,6 @@ function onFencingOrdered(x: ConfinementWork, { request }: FencingOrdered, node:
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:173 */
 function onActedOfConfinement(x: ConfinementWork, { action }: Acted, node: NodeId): void {
   const { state } = x
   x.assert(4, 'staysIsolated', action !== 'on' || !state.confined)
@@ -746,15 +717,12 @@ const rulesOfConfinement: Rules<ConfinementConfig, ConfinementState> = {
   draft: (before, write) => produce<ConfinementState, Open<ConfinementState>>(before, write),
 }
 
-/**
- * A fenced node is reconnected only by an unfencing that is requested afterwards.
- * (spec/cluster/models/fence-consent.mu:163)
- */
+/** A fenced node is reconnected only by an unfencing that is requested afterwards. */
 export const Confinement: Machine<ConfinementConfig, ConfinementState> = {
   kind: 'monitor',
   name: 'Confinement',
   module: 'cluster/models/fence-consent',
-  hash: 'b6bc4b1417c0f5f14ffd2afe20effaabdf7db70e24f04616b154aa79f08ca568',
+  hash: $hashes['cluster/models/fence-consent.Confinement'],
   config: settingsOfConfinement.fields,
   phases: [],
   state: rulesOfConfinement.state,
@@ -811,13 +779,11 @@ function reactOfOneRequest(name: string): Reaction<OneRequestWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:192 */
 function onActedOfOneRequest(x: OneRequestWork, { device }: Acted, node: NodeId): void {
   const { state } = x
   state.callers = x.wrote(0, put(state.callers, device, node))
 }
 
-/** spec/cluster/models/fence-consent.mu:193 */
 function onFencingOverOfOneRequest(x: OneRequestWork, { done: done2 }: FencingOver, node: NodeId): void {
   const { state } = x
   if (x.asked(1, done2)) {
@@ -825,7 +791,6 @@ function onFencingOverOfOneRequest(x: OneRequestWork, { done: done2 }: FencingOv
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:196 */
 function onFencingFailed(x: OneRequestWork, node: NodeId): void {
   const { state } = x
   state.result = x.wrote(3, false)
@@ -854,12 +819,12 @@ const rulesOfOneRequest: Rules<OneRequestConfig, OneRequestState> = {
   draft: (before, write) => produce<OneRequestState, Open<OneRequestState>>(before, write),
 }
 
-/** The calls and the result of one request. (spec/cluster/models/fence-consent.mu:187) */
+/** The calls and the result of one request. */
 export const OneRequest: Machine<OneRequestConfig, OneRequestState> = {
   kind: 'monitor',
   name: 'OneRequest',
   module: 'cluster/models/fence-consent',
-  hash: '7421e1a31aca0514cc104c6ff135fa2d513842bc63fb8972c43e6b9cba67ceb9',
+  hash: $hashes['cluster/models/fence-consent.OneRequest'],
   config: settingsOfOneRequest.fields,
   phases: [],
   state: rulesOfOneRequest.state,

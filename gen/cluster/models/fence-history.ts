@@ -23,13 +23,14 @@ import { type FencingFailed, FencingFailedShape } from '../../cluster/fence-sche
 import { type FencingOver, FencingOverShape } from '../../cluster/fencer.ts'
 import { type Announce, AnnounceShape, type Announced, AnnouncedShape } from '../../cluster/messages.ts'
 import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 
 /** The fencing history of three nodes, limited to one success and one failure. */
 
 const file = 'spec/cluster/models/fence-history.mu'
 
-/** An attempt of this node to fence ends, with success or failure. (spec/cluster/models/fence-history.mu:11) */
+/** An attempt of this node to fence ends, with success or failure. */
 export type Conclude = Rec & { readonly kind: 'Conclude'; readonly done: boolean }
 
 export const ConcludeShape: RecordShape = {
@@ -85,24 +86,20 @@ function react(name: string): Reaction<ChroniclerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-history.mu:17 */
 function onRegular(x: ChroniclerWork, { ring, members }: Regular): void {
   const { state } = x
   state.view = x.wrote(0, members)
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
 
-/** spec/cluster/models/fence-history.mu:21 */
 function onAnnounce(x: ChroniclerWork, { word: msg }: Announce): void {
   x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
 }
 
-/** spec/cluster/models/fence-history.mu:22 */
 function onGotWord(x: ChroniclerWork, { payload, from: from2 }: GotWord): void {
   x.emit(Announced$({ kind: 'Announced', word: payload, from: from2 }))
 }
 
-/** spec/cluster/models/fence-history.mu:23 */
 function onConclude(x: ChroniclerWork, { done: done2 }: Conclude): void {
   const { self } = x
   if (x.asked(1, done2)) {
@@ -118,7 +115,6 @@ function onConclude(x: ChroniclerWork, { done: done2 }: Conclude): void {
   }
 }
 
-/** spec/cluster/models/fence-history.mu:30 */
 function onDateEvent(x: ChroniclerWork, { event }: DateEvent): void {
   x.emit(EventDated$({ kind: 'EventDated', event }))
 }
@@ -143,7 +139,6 @@ const rules: Rules<ChroniclerConfig, ChroniclerState> = {
   draft: (before, write) => produce<ChroniclerState, Open<ChroniclerState>>(before, write),
 }
 
-/** spec/cluster/models/fence-history.mu:13 */
 export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   hears: Regular | Announce | GotWord | Conclude | DateEvent,
   emits: SyncDone | CastWord | Announced | FencingOver | FencingFailed | EventDated,
@@ -152,7 +147,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '15083080d6c0e6d4b5fc6d39103295bc18727c91438b9b060e98f068c0844a29',
+  hash: $hashes['cluster/models/fence-history.Chronicler'],
   config: settings.fields,
   phases: [],
   state: rules.state,

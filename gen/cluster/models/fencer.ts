@@ -56,6 +56,7 @@ import {
   type Reconnected,
   ReconnectedShape,
 } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring } from '../../totem/types.ts'
 
 /**
@@ -67,37 +68,30 @@ const file = 'spec/cluster/models/fencer.mu'
 
 /**
  * Environment inputs. `Flap`: the target leaves the ring or rejoins it. `Refuse`: the device call in progress fails.
- * (spec/cluster/models/fencer.mu:12)
  */
 export type Flap = Rec & { readonly kind: 'Flap' }
 
-/** spec/cluster/models/fencer.mu:13 */
 export type Refuse = Rec & { readonly kind: 'Refuse' }
 
-/** A call of a power switch, and its answer. (spec/cluster/models/fencer.mu:144) */
+/** A call of a power switch, and its answer. */
 export type SwitchSupply = Rec & { readonly kind: 'SwitchSupply'; readonly device: string; readonly action: string }
 
-/** spec/cluster/models/fencer.mu:145 */
 export type SupplySwitched = Rec & { readonly kind: 'SupplySwitched'; readonly device: string }
 
 /**
  * Environment inputs. `TakeTurn`: this fencer gets its turn. `Merge`: a new ring that includes the target makes its attempt void.
- * (spec/cluster/models/fencer.mu:164)
  */
 export type TakeTurn = Rec & { readonly kind: 'TakeTurn' }
 
-/** spec/cluster/models/fencer.mu:165 */
 export type Merge = Rec & { readonly kind: 'Merge' }
 
 /**
  * `Supply` is a power switch. The others are storage switches, each of which shows in another way that it must stay off.
- * (spec/cluster/models/fencer.mu:206)
  */
 export type Ability = 'Supply' | 'Provides' | 'Automatic' | 'OnTarget' | 'LacksOn' | 'RebootsByOff' | 'NoMetadata'
 
 /**
  * Environment input: node 2 has two paths to its storage, and its level may also have a switch for one of its two power supplies.
- * (spec/cluster/models/fencer.mu:223)
  */
 export type Wire = Rec & {
   readonly kind: 'Wire'
@@ -190,7 +184,6 @@ export const fabricAbilities: SortedSet<Ability> = setOf<Ability>(
   ['Provides', 'Automatic', 'OnTarget', 'LacksOn', 'RebootsByOff', 'NoMetadata'],
 )
 
-/** spec/cluster/models/fencer.mu:208 */
 export function deviceWith(name2: string, ability: Ability): Device {
   const device = alter(working, { name: name2 })
   if (ability === 'Supply') return device
@@ -278,12 +271,10 @@ function reactOfSwitches(name: string): Reaction<SwitchesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:35 */
 function onStart(x: SwitchesWork): void {
   install(x)
 }
 
-/** spec/cluster/models/fencer.mu:36 */
 function onFlap(x: SwitchesWork): void {
   const { state } = x
   const restarted = state.dead
@@ -298,7 +289,6 @@ function onFlap(x: SwitchesWork): void {
   }
 }
 
-/** spec/cluster/models/fencer.mu:56 */
 function onSurvey(x: SwitchesWork, { node }: Survey): void {
   const board = Level$({ index: 1, selector: 'b', byName: true, devices: List.of<string>('board') })
   const levels = List.of<Level>(alter(board, { index: 2, devices: List.of<string>('left', 'right') }), board)
@@ -312,7 +302,6 @@ function onSurvey(x: SwitchesWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:65 */
 function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   const { state } = x
   state.called = x.wrote(7, device)
@@ -320,13 +309,11 @@ function onShoot(x: SwitchesWork, { device, action }: Shoot): void {
   x.arm(acts(action), 1000)
 }
 
-/** spec/cluster/models/fencer.mu:70 */
 function onRefuse(x: SwitchesWork): void {
   const { state } = x
   state.worked = x.wrote(9, false)
 }
 
-/** spec/cluster/models/fencer.mu:71 */
 function onActs(x: SwitchesWork, { action }: Acts): void {
   const { state } = x
   if (x.asked(10, state.worked)) {
@@ -344,19 +331,16 @@ function onActs(x: SwitchesWork, { action }: Acts): void {
   x.arm(answers, 1000)
 }
 
-/** spec/cluster/models/fencer.mu:78 */
 function onAnswers(x: SwitchesWork): void {
   const { state } = x
   x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked, inconclusive: false }))
 }
 
-/** spec/cluster/models/fencer.mu:79 */
 function onRebootBegan(x: SwitchesWork): void {
   const { state } = x
   state.held = x.wrote(13, true)
 }
 
-/** spec/cluster/models/fencer.mu:80 */
 function onRebootSettled(x: SwitchesWork): void {
   const { state } = x
   state.held = x.wrote(14, false)
@@ -365,23 +349,19 @@ function onRebootSettled(x: SwitchesWork): void {
   }
 }
 
-/** spec/cluster/models/fencer.mu:84 */
 function onSwitchedOffLate(x: SwitchesWork): void {
   x.arm(replies, 1000)
 }
 
-/** spec/cluster/models/fencer.mu:85 */
 function onReplies(x: SwitchesWork): void {
   x.emit(TargetRuns$({ kind: 'TargetRuns', node: 2 }))
 }
 
-/** spec/cluster/models/fencer.mu:86 */
 function onFencingOver(x: SwitchesWork, { done: done2 }: FencingOver): void {
   const { state } = x
   state.believed = x.wrote(17, done2)
 }
 
-/** spec/cluster/models/fencer.mu:47 */
 function install(x: SwitchesWork): void {
   const { self, state } = x
   x.emit(Regular$({
@@ -409,7 +389,6 @@ function install(x: SwitchesWork): void {
   }
 }
 
-/** spec/cluster/models/fencer.mu:33 */
 function aboutToReboot({ state }: SwitchesReading): boolean {
   return has(state.armed, acts('reboot'))
 }
@@ -457,7 +436,6 @@ const rulesOfSwitches: Rules<SwitchesConfig, SwitchesState> = {
   draft: (before, write) => produce<SwitchesState, Open<SwitchesState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:15 */
 export const Switches: Machine<SwitchesConfig, SwitchesState, {
   hears: Flap | Survey | Shoot | Refuse | RebootBegan | RebootSettled | SwitchedOffLate | FencingOver,
   emits: Regular | FencingWanted | Rejoined | Surveyed | Shot | TargetRuns,
@@ -466,7 +444,7 @@ export const Switches: Machine<SwitchesConfig, SwitchesState, {
   kind: 'machine',
   name: 'Switches',
   module: 'cluster/models/fencer',
-  hash: '40f5ef932522f4669c646333f1d7729f39fedac9bba17e323f82f87454f6ca62',
+  hash: $hashes['cluster/models/fencer.Switches'],
   config: settingsOfSwitches.fields,
   phases: [],
   state: rulesOfSwitches.state,
@@ -532,7 +510,6 @@ function reactOfLevels(name: string): Reaction<LevelsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:95 */
 function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'board')) {
@@ -540,7 +517,6 @@ function onShot(x: LevelsWork, { device, done: done2 }: Shot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/fencer.mu:98 */
 function onShootOfLevels(x: LevelsWork, { device }: Shoot, node: NodeId): void {
   const { state } = x
   x.assert(2, 'lowestFirst', device === 'board' || state.boardFailed)
@@ -567,12 +543,11 @@ const rulesOfLevels: Rules<LevelsConfig, LevelsState> = {
   draft: (before, write) => produce<LevelsState, Open<LevelsState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:91 */
 export const Levels: Machine<LevelsConfig, LevelsState> = {
   kind: 'monitor',
   name: 'Levels',
   module: 'cluster/models/fencer',
-  hash: 'bbf298b361c7274485a0bbb716efd821b4e9fde5dba5f85d6e2a7445974731bd',
+  hash: $hashes['cluster/models/fencer.Levels'],
   config: settingsOfLevels.fields,
   phases: [],
   state: rulesOfLevels.state,
@@ -625,13 +600,11 @@ function reactOfDelayedBoard(name: string): Reaction<DelayedBoardWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:120 */
 function onShootOfDelayedBoard(x: DelayedBoardWork): void {
   const { state } = x
   state.revoked = x.wrote(0, false)
 }
 
-/** spec/cluster/models/fencer.mu:121 */
 function onCallRevoked(x: DelayedBoardWork): void {
   const { state } = x
   state.revoked = x.wrote(1, true)
@@ -658,7 +631,7 @@ const rulesOfDelayedBoard: Rules<DelayedBoardConfig, DelayedBoardState> = {
   draft: (before, write) => produce<DelayedBoardState, Open<DelayedBoardState>>(before, write),
 }
 
-/** A device that waits for its delay before it acts. (spec/cluster/models/fencer.mu:116) */
+/** A device that waits for its delay before it acts. */
 export const DelayedBoard: Machine<DelayedBoardConfig, DelayedBoardState, {
   hears: Shoot | CallRevoked,
   emits: Refuse,
@@ -667,7 +640,7 @@ export const DelayedBoard: Machine<DelayedBoardConfig, DelayedBoardState, {
   kind: 'machine',
   name: 'DelayedBoard',
   module: 'cluster/models/fencer',
-  hash: 'f7258a0eace2b4082aa8c798fbdd0b9fcdd511357595f47536cfc6a01f535303',
+  hash: $hashes['cluster/models/fencer.DelayedBoard'],
   config: settingsOfDelayedBoard.fields,
   phases: [],
   state: rulesOfDelayedBoard.state,
@@ -719,7 +692,6 @@ function reactOfSupplies(name: string): Reaction<SuppliesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:152 */
 function onSwitchSupply(x: SuppliesWork, { device, action }: SwitchSupply, peer: NodeId): void {
   const { self, state } = x
   state.unpowered = x.wrote(
@@ -756,7 +728,7 @@ const rulesOfSupplies: Rules<SuppliesConfig, SuppliesState> = {
   draft: (before, write) => produce<SuppliesState, Open<SuppliesState>>(before, write),
 }
 
-/** Node 3, which runs while at least one of its two supplies has power. (spec/cluster/models/fencer.mu:148) */
+/** Node 3, which runs while at least one of its two supplies has power. */
 export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   hears: never,
   emits: PoweredOff | PoweredOn,
@@ -765,7 +737,7 @@ export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   kind: 'machine',
   name: 'Supplies',
   module: 'cluster/models/fencer',
-  hash: '8ce67fbded9633ccfdaff40792e21fcea45e0f16b2f3fd44fc0b147c730e2ceb',
+  hash: $hashes['cluster/models/fencer.Supplies'],
   config: settingsOfSupplies.fields,
   phases: [],
   state: rulesOfSupplies.state,
@@ -818,7 +790,6 @@ function reactOfSupplyClient(name: string): Reaction<SupplyClientWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:168 */
 function onTakeTurn(x: SupplyClientWork): void {
   const request = Request$({
     name: 'c',
@@ -835,12 +806,10 @@ function onTakeTurn(x: SupplyClientWork): void {
   x.emit(FencingWanted$({ kind: 'FencingWanted', node: 3, request }))
 }
 
-/** spec/cluster/models/fencer.mu:172 */
 function onMerge(x: SupplyClientWork): void {
   x.emit(Regular$({ kind: 'Regular', ring: Ring$({ rep: 1, seq: 1 }), members: setOf<NodeId>([1, 2, 3]) }))
 }
 
-/** spec/cluster/models/fencer.mu:173 */
 function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   const level = Level$({ index: 1, selector: 'c', byName: true, devices: List.of<string>('left', 'right') })
   x.emit(Surveyed$({
@@ -853,12 +822,10 @@ function onSurveyOfSupplyClient(x: SupplyClientWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:180 */
 function onShootOfSupplyClient(x: SupplyClientWork, { device, action }: Shoot): void {
   x.send(SwitchSupply$({ kind: 'SwitchSupply', device, action }), 3)
 }
 
-/** spec/cluster/models/fencer.mu:181 */
 function onSupplySwitched(x: SupplyClientWork, { device }: SupplySwitched): void {
   x.emit(Shot$({ kind: 'Shot', device, node: 3, done: true, inconclusive: false }))
 }
@@ -878,7 +845,6 @@ const rulesOfSupplyClient: Rules<SupplyClientConfig, SupplyClientState> = {
   draft: (before, write) => produce<SupplyClientState, Open<SupplyClientState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:167 */
 export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   hears: TakeTurn | Merge | Survey | Shoot,
   emits: FencingWanted | Regular | Surveyed | Shot,
@@ -887,7 +853,7 @@ export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   kind: 'machine',
   name: 'SupplyClient',
   module: 'cluster/models/fencer',
-  hash: '37841cce739f63994cd4c789334e42b90eff20879562935923aeffb5c123d9bd',
+  hash: $hashes['cluster/models/fencer.SupplyClient'],
   config: settingsOfSupplyClient.fields,
   phases: [],
   state: rulesOfSupplyClient.state,
@@ -953,7 +919,6 @@ function reactOfFabric(name: string): Reaction<FabricWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fencer.mu:233 */
 function onWire(x: FabricWork, { left, right, supply }: Wire): void {
   const { state } = x
   state.level = x.wrote(
@@ -965,7 +930,6 @@ function onWire(x: FabricWork, { left, right, supply }: Wire): void {
   )
 }
 
-/** spec/cluster/models/fencer.mu:237 */
 function onTakeTurnOfFabric(x: FabricWork): void {
   x.emit(FencingWanted$({
     kind: 'FencingWanted',
@@ -985,7 +949,6 @@ function onTakeTurnOfFabric(x: FabricWork): void {
   }))
 }
 
-/** spec/cluster/models/fencer.mu:243 */
 function onSurveyOfFabric(x: FabricWork, { node }: Survey): void {
   const { state } = x
   const levels = List.of<Level>(
@@ -994,18 +957,15 @@ function onSurveyOfFabric(x: FabricWork, { node }: Survey): void {
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: Topology$({ levels, devices: state.level }) }))
 }
 
-/** spec/cluster/models/fencer.mu:247 */
 function onShootOfFabric(x: FabricWork, { device, action }: Shoot): void {
   x.arm(switches(device, action), 1000)
 }
 
-/** spec/cluster/models/fencer.mu:248 */
 function onRefuseOfFabric(x: FabricWork): void {
   const { state } = x
   state.failing = x.wrote(1, true)
 }
 
-/** spec/cluster/models/fencer.mu:249 */
 function onSwitches(x: FabricWork, { device, action }: SwitchesTimer): void {
   const { state } = x
   if (x.asked(2, !state.failing)) {
@@ -1049,7 +1009,6 @@ const rulesOfFabric: Rules<FabricConfig, FabricState> = {
   draft: (before, write) => produce<FabricState, Open<FabricState>>(before, write),
 }
 
-/** spec/cluster/models/fencer.mu:225 */
 export const Fabric: Machine<FabricConfig, FabricState, {
   hears: Wire | TakeTurn | Survey | Shoot | Refuse,
   emits: FencingWanted | Surveyed | Isolated | Reconnected | Shot,
@@ -1058,7 +1017,7 @@ export const Fabric: Machine<FabricConfig, FabricState, {
   kind: 'machine',
   name: 'Fabric',
   module: 'cluster/models/fencer',
-  hash: '936540a130e248a1dab510dc6cf18e6c2f55243079c50852728a67962c83a4f5',
+  hash: $hashes['cluster/models/fencer.Fabric'],
   config: settingsOfFabric.fields,
   phases: [],
   state: rulesOfFabric.state,

@@ -24,6 +24,7 @@ import {
   type CibWord,
   type Place,
 } from '../../cluster/messages.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /** Fragmented controller messages, with interrupted membership changes. */
@@ -79,7 +80,6 @@ function react(name: string): Reaction<AnnouncerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fragmentation.mu:16 */
 function onRegular(x: AnnouncerWork, { ring, members }: Regular): void {
   const { state } = x
   state.current = x.wrote(0, ring)
@@ -91,7 +91,6 @@ function onRegular(x: AnnouncerWork, { ring, members }: Regular): void {
   }))
 }
 
-/** spec/cluster/models/fragmentation.mu:22 */
 function onAnnounced(x: AnnouncerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -141,7 +140,6 @@ const rules: Rules<AnnouncerConfig, AnnouncerState> = {
 
 /**
  * Multicasts one message on each ring. Both of its fragments contain the ring id, so a mixture of two messages is detected.
- * (spec/cluster/models/fragmentation.mu:8)
  */
 export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   hears: Regular | Announced,
@@ -151,7 +149,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '8aca7db5567fd9aff05205335a93a2a321fa106db5c84ec8d5a7b6019abd4991',
+  hash: $hashes['cluster/models/fragmentation.Announcer'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -30,12 +30,12 @@ import {
   type StoredChecked,
   StoredCheckedShape,
 } from '../../cluster/replication/storage.ts'
+import { $hashes } from '../../hashes.ts'
 
 /** An edit that is too large for the reserve of a member whose disk is full (see `cluster/replication/storage`). */
 
 const file = 'spec/cluster/models/full-disk.mu'
 
-/** spec/cluster/models/full-disk.mu:9 */
 export type Fill = Rec & { readonly kind: 'Fill' }
 
 export const FillShape: RecordShape = { kind: 'record', name: 'Fill', tag: true, fields: [] }
@@ -93,19 +93,16 @@ function react(name: string): Reaction<SmallDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/full-disk.mu:23 */
 function onStart(x: SmallDiskWork): void {
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: null }))
 }
 
-/** spec/cluster/models/full-disk.mu:24 */
 function onFill(x: SmallDiskWork): void {
   const { state } = x
   state.isFull = x.wrote(0, true)
   x.emit(DiskChanged$({ kind: 'DiskChanged', full: true }))
 }
 
-/** spec/cluster/models/full-disk.mu:28 */
 function onSaveCib(x: SmallDiskWork, { stored }: SaveCib): void {
   const { state } = x
   const now = new List<NodeId>(stored.current.edits.history.items.map(e => e.origin))
@@ -115,13 +112,11 @@ function onSaveCib(x: SmallDiskWork, { stored }: SaveCib): void {
   }
 }
 
-/** spec/cluster/models/full-disk.mu:33 */
 function onCheckSpace(x: SmallDiskWork, { request }: CheckSpace): void {
   const { state } = x
   x.emit(SpaceChecked$({ kind: 'SpaceChecked', request, enough: !state.isFull }))
 }
 
-/** spec/cluster/models/full-disk.mu:34 */
 function onCheckStored(x: SmallDiskWork, { request }: CheckStored): void {
   const { state } = x
   x.emit(StoredChecked$({ kind: 'StoredChecked', request, stored: !state.behind }))
@@ -155,10 +150,7 @@ const rules: Rules<SmallDiskConfig, SmallDiskState> = {
   draft: (before, write) => produce<SmallDiskState, Open<SmallDiskState>>(before, write),
 }
 
-/**
- * Stands in for `CibStore` and the runtime's store. When it is full, it has no space for a further edit.
- * (spec/cluster/models/full-disk.mu:12)
- */
+/** Stands in for `CibStore` and the runtime's store. When it is full, it has no space for a further edit. */
 export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   hears: Fill | SaveCib | CheckSpace | CheckStored,
   emits: CibLoaded | DiskChanged | SpaceChecked | StoredChecked,
@@ -167,7 +159,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '56dd4a381ffb3d7e3ff490a40a039386caff61d0de7cff31be8b4fe3561b0cf0',
+  hash: $hashes['cluster/models/full-disk.SmallDisk'],
   config: settings.fields,
   phases: [],
   state: rules.state,

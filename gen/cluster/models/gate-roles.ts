@@ -53,6 +53,7 @@ import {
   withoutHistory,
 } from '../../cluster/outcomes.ts'
 import { asOnline } from '../../cluster/peers.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Failures, History, Outcome } from '../../policy/cib.ts'
 import {
   exitError,
@@ -77,10 +78,8 @@ import { promoted, started, stopped } from '../../policy/state.ts'
 const file = 'spec/cluster/models/gate-roles.mu'
 const { itemAt, min, replaceAt } = partialOps(file)
 
-/** spec/cluster/models/gate-roles.mu:29 */
 export type AgentConduct = 'Works' | 'FailsEarly' | 'FailsLate' | 'IsMissing'
 
-/** spec/cluster/models/gate-roles.mu:30 */
 export type RoleEvent =
   | 'Refreshed'
   | 'HistoryDeleted'
@@ -94,20 +93,15 @@ export type RoleEvent =
 
 /**
  * If the command or the result is `lost`, the ring or the satellite's session ends, and the node reports its history.
- * (spec/cluster/models/gate-roles.mu:42)
  */
 export type ActionBegins = Rec & { readonly kind: 'ActionBegins'; readonly task: string; readonly lost: boolean }
 
-/** spec/cluster/models/gate-roles.mu:43 */
 export type ActionEnds = Rec & { readonly kind: 'ActionEnds'; readonly conduct: AgentConduct; readonly lost: boolean }
 
-/** spec/cluster/models/gate-roles.mu:44 */
 export type MonitorRuns = Rec & { readonly kind: 'MonitorRuns'; readonly works: boolean }
 
-/** spec/cluster/models/gate-roles.mu:45 */
 export type RoleEventOccurs = Rec & { readonly kind: 'RoleEventOccurs'; readonly event: RoleEvent }
 
-/** spec/cluster/models/gate-roles.mu:46 */
 export type OperatorConfirms = Rec & { readonly kind: 'OperatorConfirms'; readonly role: number }
 
 export const AgentConductShape: EnumShape = {
@@ -181,12 +175,10 @@ const Slot$ = maker<Slot>('node', 'number')
 
 const AgentConduct$Works$FailsLate = setOf<AgentConduct>(['Works', 'FailsLate'])
 
-/** spec/cluster/models/gate-roles.mu:24 */
 export function blockingClone(count: number): Cluster {
   return withOnFail(withOnFail(promotable(sized(count), false), taskStop, 0, 'block'), taskMonitor, 1000, 'ignore')
 }
 
-/** spec/cluster/models/gate-roles.mu:27 */
 export function monitorCodeOf(role: number): number {
   return min(
     setOf<number>(
@@ -254,7 +246,6 @@ function react(name: string): Reaction<RoleWitnessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate-roles.mu:83 */
 function onActionBegins(x: RoleWitnessWork, { task, lost }: ActionBegins): void {
   const { self, state } = x
   if (!x.asked(10, !state.isUnseen)) return x.refuse(10) // the probe comes first
@@ -278,7 +269,6 @@ function onActionBegins(x: RoleWitnessWork, { task, lost }: ActionBegins): void 
   }
 }
 
-/** spec/cluster/models/gate-roles.mu:101 */
 function onActionEnds(x: RoleWitnessWork, { conduct, lost }: ActionEnds): void {
   const { state } = x
   if (!x.asked(17, first(state.queue) !== null)) return x.refuse(17) // no action is in flight
@@ -303,7 +293,7 @@ function onActionEnds(x: RoleWitnessWork, { conduct, lost }: ActionEnds): void {
   } else {}
 }
 
-/** The result of a monitor for the unpromoted role. (spec/cluster/models/gate-roles.mu:120) */
+/** The result of a monitor for the unpromoted role. */
 function onMonitorRuns(x: RoleWitnessWork, { works }: MonitorRuns): void {
   const { state } = x
   // no monitor runs
@@ -313,7 +303,6 @@ function onMonitorRuns(x: RoleWitnessWork, { works }: MonitorRuns): void {
   end(x, job, works ? monitorCodeOf(state.truth) : exitError, false)
 }
 
-/** spec/cluster/models/gate-roles.mu:151 */
 function onRoleEventOccurs(x: RoleWitnessWork, { event }: RoleEventOccurs): void {
   const { self, state } = x
   if (!x.asked(25, !state.isUnseen)) return x.refuse(25) // the probe comes first
@@ -360,7 +349,6 @@ function onRoleEventOccurs(x: RoleWitnessWork, { event }: RoleEventOccurs): void
   }
 }
 
-/** spec/cluster/models/gate-roles.mu:186 */
 function onOperatorConfirms(x: RoleWitnessWork, { role }: OperatorConfirms): void {
   const { config, self, state } = x
   const confirmation = RoleConfirmation$({ resource: probe.name, number: null, node: self, role })
@@ -373,13 +361,11 @@ function onOperatorConfirms(x: RoleWitnessWork, { role }: OperatorConfirms): voi
   )
 }
 
-/** spec/cluster/models/gate-roles.mu:81 */
 function reconcile(x: RoleWitnessWork): void {
   const { config, state } = x
   state.record = x.wrote(0, afterHistory(state.record, historyOf(state.history, probe), config.cluster.cib, true))
 }
 
-/** spec/cluster/models/gate-roles.mu:97 */
 function takeRole(x: RoleWitnessWork, task: string): void {
   const { state } = x
   state.truth = x.wrote(
@@ -388,7 +374,6 @@ function takeRole(x: RoleWitnessWork, task: string): void {
   )
 }
 
-/** spec/cluster/models/gate-roles.mu:127 */
 function end(x: RoleWitnessWork, job: Job, code: number, lost: boolean): void {
   const { config, state } = x
   state.history = x.wrote(
@@ -430,7 +415,6 @@ function end(x: RoleWitnessWork, job: Job, code: number, lost: boolean): void {
   }
 }
 
-/** spec/cluster/models/gate-roles.mu:180 */
 function restart(x: RoleWitnessWork, known: RoleRecord): void {
   const { state } = x
   state.record = x.wrote(7, known)
@@ -438,14 +422,12 @@ function restart(x: RoleWitnessWork, known: RoleRecord): void {
   state.queue = x.wrote(9, List.of<string>())
 }
 
-/** spec/cluster/models/gate-roles.mu:65 */
 function table({ self, state }: RoleWitnessReading): SortedMap<NodeId, SortedMap<Instance, RoleRecord>> {
   return mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
     [[self, mapOf<Instance, RoleRecord>([[instanceIn(probe), state.record]])]],
   )
 }
 
-/** spec/cluster/models/gate-roles.mu:66 */
 function view(x: RoleWitnessReading): GateView {
   const { config, state } = x
   let cluster: Cluster = config.cluster
@@ -464,7 +446,6 @@ function view(x: RoleWitnessReading): GateView {
   })
 }
 
-/** spec/cluster/models/gate-roles.mu:78 */
 function gateRole(x: RoleWitnessReading): number {
   const { config, self } = x
   return highestRoleAt(view(x), limitsOf(config.cluster.cib, probe.name), probe, Slot$({ node: self, number: null }))
@@ -541,7 +522,6 @@ const rules: Rules<RoleWitnessConfig, RoleWitnessState> = {
   draft: (before, write) => produce<RoleWitnessState, Open<RoleWitnessState>>(before, write),
 }
 
-/** spec/cluster/models/gate-roles.mu:48 */
 export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   hears: ActionBegins | ActionEnds | MonitorRuns | RoleEventOccurs | OperatorConfirms,
   emits: never,
@@ -550,7 +530,7 @@ export const RoleWitness: Machine<RoleWitnessConfig, RoleWitnessState, {
   kind: 'machine',
   name: 'RoleWitness',
   module: 'cluster/models/gate-roles',
-  hash: 'df218c9e16bdebc42943cb55709fad1713c2f0e5a5b64f197c6089cc8c3c4216',
+  hash: $hashes['cluster/models/gate-roles.RoleWitness'],
   config: settings.fields,
   phases: [],
   state: rules.state,

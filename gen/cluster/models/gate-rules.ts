@@ -70,6 +70,7 @@ import {
   withPendingOperation,
 } from '../../cluster/outcomes.ts'
 import { type Absence, asLost, asOnline, asShutDown, withNodeHistory } from '../../cluster/peers.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Constraint, History, NodeEntry } from '../../policy/cib.ts'
 import {
   exitError,
@@ -98,7 +99,6 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/gate-rules.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/gate-rules.mu:381 */
 export type AskGate = Rec & { readonly kind: 'AskGate' }
 
 export const AskGateShape: RecordShape = { kind: 'record', name: 'AskGate', tag: true, fields: [] }
@@ -125,12 +125,11 @@ const RoleReport$ = maker<RoleReport>('roles', 'mayHaveForgotten')
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const ArrivalExpected$ = maker<RoleBasis>('kind')
 
-/** spec/cluster/models/gate-rules.mu:27 */
 export function jobFor(task: string): Job {
   return task === taskMonitor ? probe : alter(probe, { task, expected: exitOk })
 }
 
-/** A quorate cluster that has found `web` stopped on all nodes. (spec/cluster/models/gate-rules.mu:30) */
+/** A quorate cluster that has found `web` stopped on all nodes. */
 export function probed(given2: Cluster): GateView {
   const history = withAgentResult(
     emptyHistory,
@@ -151,10 +150,7 @@ export function probed(given2: Cluster): GateView {
   })
 }
 
-/**
- * Records an operation, which is pending if it has no exit code. A migration goes to node 2.
- * (spec/cluster/models/gate-rules.mu:37)
- */
+/** Records an operation, which is pending if it has no exit code. A migration goes to node 2. */
 export function ran(view: GateView, node: NodeId, task: string, code: number | null): GateView {
   let view2: GateView = view
   const h = valueAt(view2.cluster.hosts, node, '38:11')
@@ -194,12 +190,10 @@ export function ran(view: GateView, node: NodeId, task: string, code: number | n
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:57 */
 export function running(given2: Cluster): GateView {
   return ran(probed(given2), 1, taskStart, exitOk)
 }
 
-/** spec/cluster/models/gate-rules.mu:59 */
 export function thirdLost(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -212,7 +206,6 @@ export function thirdLost(view: GateView): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:62 */
 export function thirdShutDown(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -225,7 +218,6 @@ export function thirdShutDown(view: GateView): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:65 */
 export function thirdUnprobed(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -243,7 +235,6 @@ export function thirdUnprobed(view: GateView): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:68 */
 export function withTicket(view: GateView, standby: boolean): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -254,7 +245,6 @@ export function withTicket(view: GateView, standby: boolean): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:71 */
 export function inDoubt(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -263,10 +253,7 @@ export function inDoubt(view: GateView): GateView {
   return view2
 }
 
-/**
- * Node 3 and the quorum are lost, and a transition has stopped or demoted `web` on node 1.
- * (spec/cluster/models/gate-rules.mu:76)
- */
+/** Node 3 and the quorum are lost, and a transition has stopped or demoted `web` on node 1. */
 export function recovering(view: GateView, task: string, newcomers: SortedSet<NodeId>): GateView {
   let view2: GateView = view
   view2 = thirdLost(view2)
@@ -276,7 +263,7 @@ export function recovering(view: GateView, task: string, newcomers: SortedSet<No
   return view2
 }
 
-/** Node 3 is a satellite, for which `web` has a location. (spec/cluster/models/gate-rules.mu:84) */
+/** Node 3 is a satellite, for which `web` has a location. */
 export function located(score: number, discovery: string): Cluster {
   let cluster: Cluster = preferring(sized(3), 0, 'c')
   cluster = alter(cluster, {
@@ -305,7 +292,6 @@ export function located(score: number, discovery: string): Cluster {
   return cluster
 }
 
-/** spec/cluster/models/gate-rules.mu:93 */
 export function twoOfThree(unique: boolean): Cluster {
   let cluster: Cluster = promotable(sized(3), false)
   cluster = alter(cluster, {
@@ -323,10 +309,7 @@ export function twoOfThree(unique: boolean): Cluster {
   return cluster
 }
 
-/**
- * The verdict of rings with and without records of roles. If they differ, it is one that no example expects.
- * (spec/cluster/models/gate-rules.mu:100)
- */
+/** The verdict of rings with and without records of roles. If they differ, it is one that no example expects. */
 export function verdict(view: GateView, node: NodeId, task: string): Refusal | null {
   const target: NodeId = task === taskMigrateTo ? 2 : node
   const refusal = refusalOf(view, node, jobFor(task), target)
@@ -335,20 +318,15 @@ export function verdict(view: GateView, node: NodeId, task: string): Refusal | n
     : MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: emptySet<NodeId>() })
 }
 
-/** spec/cluster/models/gate-rules.mu:107 */
 export function startOf(view: GateView, name2: string, number2: number | null): Refusal | null {
   return refusalOf(view, 1, alter(jobFor(taskStart), { name: name2, number: number2 }), 1)
 }
 
-/**
- * A refusal, the one that is expected, and the verdict on the case that must be admitted.
- * (spec/cluster/models/gate-rules.mu:111)
- */
+/** A refusal, the one that is expected, and the verdict on the case that must be admitted. */
 export function differ(refused: Refusal | null, expected: Refusal, admitted: Refusal | null): boolean {
   return same(refused, expected) && admitted === null
 }
 
-/** spec/cluster/models/gate-rules.mu:114 */
 export function wrongExamples(): SortedSet<string> {
   const plain = probed(sized(3))
   const guest = running(migrating(sized(3)))
@@ -561,7 +539,6 @@ export function wrongExamples(): SortedSet<string> {
   return setOf<string>(pairs(examples).filter(([name2, right]) => !right).map(([name2, right]) => name2))
 }
 
-/** spec/cluster/models/gate-rules.mu:250 */
 export function firstRefreshed(view: GateView): GateView {
   let view2: GateView = view
   const node = itemAt(view2.cluster.cib.nodes, 0, '251:14')
@@ -587,17 +564,14 @@ export function firstRefreshed(view: GateView): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:257 */
 export function reprobed(view: GateView, code: number): GateView {
   return ran(firstRefreshed(view), 1, taskMonitor, code)
 }
 
-/** spec/cluster/models/gate-rules.mu:259 */
 export function claim(node: NodeId, role: number): RoleConfirmation {
   return RoleConfirmation$({ resource: 'web', number: null, node, role })
 }
 
-/** spec/cluster/models/gate-rules.mu:261 */
 export function confirmed(view: GateView, role: number): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -610,7 +584,6 @@ export function confirmed(view: GateView, role: number): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:264 */
 export function objectionOn(view: GateView, node: NodeId): Objection | null {
   return objectionTo(
     claim(node, stopped),
@@ -621,7 +594,6 @@ export function objectionOn(view: GateView, node: NodeId): Objection | null {
 
 /**
  * Whether node 3 is refused an action for the sake of this holder, which a ring before `rolesProtocol` overlooks.
- * (spec/cluster/models/gate-rules.mu:268)
  */
 export function isRemembered(view: GateView, task: string, holder: NodeId): boolean {
   return differ(
@@ -631,7 +603,7 @@ export function isRemembered(view: GateView, task: string, holder: NodeId): bool
   )
 }
 
-/** Only the gate knows of this instance on node 2. (spec/cluster/models/gate-rules.mu:276) */
+/** Only the gate knows of this instance on node 2. */
 export function withNumbered(view: GateView, number2: number): GateView {
   let view2: GateView = view
   const instance = alter(instanceIn(probe), { number: number2 })
@@ -650,7 +622,6 @@ export function withNumbered(view: GateView, number2: number): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:281 */
 export function reportOfThird(role: number, basis: RoleBasis): RoleReport {
   return RoleReport$({
     roles: mapOf<NodeId, SortedMap<Instance, RoleRecord>>(
@@ -660,10 +631,7 @@ export function reportOfThird(role: number, basis: RoleBasis): RoleReport {
   })
 }
 
-/**
- * Whether node 1's record of the absent node 3 from ring 4 survives, if node 2 has none.
- * (spec/cluster/models/gate-rules.mu:285)
- */
+/** Whether node 1's record of the absent node 3 from ring 4 survives, if node 2 has none. */
 export function outweighs(seq: number, clean: boolean): boolean {
   return size(
     rolesOfAbsent(
@@ -680,7 +648,6 @@ export function outweighs(seq: number, clean: boolean): boolean {
     0
 }
 
-/** spec/cluster/models/gate-rules.mu:293 */
 export function wrongRoleExamples(): SortedSet<string> {
   const clone = ran(running(withOnFail(promotable(sized(3), false), taskStop, 0, 'block')), 3, taskStart, exitOk)
   const primary = ran(clone, 1, taskPromote, exitOk)
@@ -824,7 +791,6 @@ function react(name: string): Reaction<GateExaminerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate-rules.mu:387 */
 function onAskGate(x: GateExaminerWork): void {
   const { state } = x
   state.wrong = x.wrote(0, union(wrongExamples(), wrongRoleExamples()))
@@ -849,7 +815,6 @@ const rules: Rules<GateExaminerConfig, GateExaminerState> = {
   draft: (before, write) => produce<GateExaminerState, Open<GateExaminerState>>(before, write),
 }
 
-/** spec/cluster/models/gate-rules.mu:383 */
 export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   hears: AskGate,
   emits: never,
@@ -858,7 +823,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'ebe074a0a4df51af89b9b1fdf85f6b5f80027173881d4f4a4ebeb1b6a86b4018',
+  hash: $hashes['cluster/models/gate-rules.GateExaminer'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -22,6 +22,7 @@ import { type Announced, AnnouncedShape, type CibWord } from '../../cluster/mess
 import type { Features } from '../../cluster/models/pairwise/features.ts'
 import { probe } from '../../cluster/models/world.ts'
 import type { Ending, Job } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   exitError,
   exitOk,
@@ -38,7 +39,7 @@ import {
 
 const file = 'spec/cluster/models/gate.mu'
 
-/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:127) */
+/** One member alone records a failure of the resource on node 1. */
 export type Mislead = Rec & { readonly kind: 'Mislead' }
 
 export const MisleadShape: RecordShape = { kind: 'record', name: 'Mislead', tag: true, fields: [] }
@@ -126,12 +127,10 @@ export const opposites: Features = Features$({
   slowNode: 1,
 })
 
-/** spec/cluster/models/gate.mu:22 */
 export function startWeb(): Job {
   return alter(probe, { task: taskStart, expected: exitOk })
 }
 
-/** spec/cluster/models/gate.mu:23 */
 export function promoteWeb(): Job {
   return alter(startWeb(), { task: taskPromote })
 }
@@ -171,7 +170,6 @@ function reactOfRefusals(name: string): Reaction<RefusalsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate.mu:29 */
 function onActivationRefused(x: RefusalsWork, node: NodeId): void {
   const { state } = x
   state.any = x.wrote(0, true)
@@ -196,12 +194,11 @@ const rulesOfRefusals: Rules<RefusalsConfig, RefusalsState> = {
   draft: (before, write) => produce<RefusalsState, Open<RefusalsState>>(before, write),
 }
 
-/** spec/cluster/models/gate.mu:25 */
 export const Refusals: Machine<RefusalsConfig, RefusalsState> = {
   kind: 'monitor',
   name: 'Refusals',
   module: 'cluster/models/gate',
-  hash: '8316b7783e224f0b31156d40adfff713e6b19fe2b451a7c725230d5077cf5aad',
+  hash: $hashes['cluster/models/gate.Refusals'],
   config: settingsOfRefusals.fields,
   phases: [],
   state: rulesOfRefusals.state,
@@ -250,7 +247,6 @@ function reactOfMisleader(name: string): Reaction<MisleaderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate.mu:130 */
 function onMislead(x: MisleaderWork): void {
   x.emit(Announced$({
     kind: 'Announced',
@@ -278,7 +274,6 @@ const rulesOfMisleader: Rules<MisleaderConfig, MisleaderState> = {
   draft: (before, write) => produce<MisleaderState, Open<MisleaderState>>(before, write),
 }
 
-/** spec/cluster/models/gate.mu:129 */
 export const Misleader: Machine<MisleaderConfig, MisleaderState, {
   hears: Mislead,
   emits: Announced,
@@ -287,7 +282,7 @@ export const Misleader: Machine<MisleaderConfig, MisleaderState, {
   kind: 'machine',
   name: 'Misleader',
   module: 'cluster/models/gate',
-  hash: '1fc8a43c652f2bd0afbd0e359baf713fef9cbc3f3d1c703bf62fe79013f4dd71',
+  hash: $hashes['cluster/models/gate.Misleader'],
   config: settingsOfMisleader.fields,
   phases: [],
   state: rulesOfMisleader.state,

@@ -19,6 +19,7 @@ import type { SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Planned, PlannedShape } from '../../cluster/messages.ts'
 import { type MachineFenced, MachineFencedShape } from '../../cluster/models/life-cycle.ts'
+import { $hashes } from '../../hashes.ts'
 
 /**
  * Upgrades from release 0.4.2, whose CIB could give a node another name than the nodelist (rule 4 of `cluster/identity`).
@@ -63,13 +64,11 @@ function react(name: string): Reaction<StoredNamesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/kept-names.mu:13 */
 function onPlanned(x: StoredNamesWork, { cluster }: Planned, node: NodeId): void {
   if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
   x.assert(1, 'keepsStoredName', itemAt(cluster.cib.nodes, valueAt(cluster.hosts, 3, '15:47'), '15:29').name === 'y')
 }
 
-/** spec/cluster/models/kept-names.mu:17 */
 function onMachineFenced(x: StoredNamesWork, { name: name2 }: MachineFenced, node: NodeId): void {
   const { state } = x
   state.fenced = x.wrote(2, state.fenced || name2 === 'y')
@@ -98,13 +97,12 @@ const rules: Rules<StoredNamesConfig, StoredNamesState> = {
 
 /**
  * Constraints and fence devices know node 3 as `y`, as in the CIB of release 0.4.2, whereas the nodelist calls it `c`.
- * (spec/cluster/models/kept-names.mu:9)
  */
 export const StoredNames: Machine<StoredNamesConfig, StoredNamesState> = {
   kind: 'monitor',
   name: 'StoredNames',
   module: 'cluster/models/kept-names',
-  hash: '42955dedfa334ea08af09795110a35673633f122b044bac3a7315f85f3f3739e',
+  hash: $hashes['cluster/models/kept-names.StoredNames'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -37,6 +37,7 @@ import {
   ViewShape,
 } from '../../cluster/models/nodelist.ts'
 import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring } from '../../totem/types.ts'
 
 /**
@@ -98,7 +99,6 @@ function reactOfSurvivingAgent(name: string): Reaction<SurvivingAgentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/late-consent.mu:20 */
 function onShoot(x: SurvivingAgentWork, { device, action }: Shoot): void {
   const { state } = x
   if (x.asked(0, action === 'on')) {
@@ -106,7 +106,6 @@ function onShoot(x: SurvivingAgentWork, { device, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/late-consent.mu:23 */
 function onActed(x: SurvivingAgentWork, { orphaned }: Acted): void {
   const { state } = x
   if (x.asked(2, !orphaned)) {
@@ -114,7 +113,6 @@ function onActed(x: SurvivingAgentWork, { orphaned }: Acted): void {
   }
 }
 
-/** spec/cluster/models/late-consent.mu:26 */
 function onStart(x: SurvivingAgentWork): void {
   const { state } = x
   const device = state.switchingDevice
@@ -124,7 +122,6 @@ function onStart(x: SurvivingAgentWork): void {
   state.switchingDevice = x.wrote(4, null)
 }
 
-/** spec/cluster/models/late-consent.mu:30 */
 function onCompletes(x: SurvivingAgentWork, { device }: Completes): void {
   x.emit(Acted$({ kind: 'Acted', device, action: 'on', orphaned: true }))
 }
@@ -152,10 +149,7 @@ const rulesOfSurvivingAgent: Rules<SurvivingAgentConfig, SurvivingAgentState> = 
   draft: (before, write) => produce<SurvivingAgentState, Open<SurvivingAgentState>>(before, write),
 }
 
-/**
- * Completes a killed daemon's call of `on`, at any time after the restart.
- * (spec/cluster/models/late-consent.mu:14)
- */
+/** Completes a killed daemon's call of `on`, at any time after the restart. */
 export const SurvivingAgent: Machine<SurvivingAgentConfig, SurvivingAgentState, {
   hears: Shoot | Acted,
   emits: Acted,
@@ -164,7 +158,7 @@ export const SurvivingAgent: Machine<SurvivingAgentConfig, SurvivingAgentState, 
   kind: 'machine',
   name: 'SurvivingAgent',
   module: 'cluster/models/late-consent',
-  hash: 'ef6140fefbfac9ae5da6a4b57b9e07bff1bafe967a0b1888645a89fb9e968d63',
+  hash: $hashes['cluster/models/late-consent.SurvivingAgent'],
   config: settingsOfSurvivingAgent.fields,
   phases: [],
   state: rulesOfSurvivingAgent.state,
@@ -224,7 +218,6 @@ function reactOfNumberedRings(name: string): Reaction<NumberedRingsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/late-consent.mu:42 */
 function onView(x: NumberedRingsWork, { members }: View): void {
   const { state } = x
   state.forming = x.wrote(0, members)
@@ -232,12 +225,10 @@ function onView(x: NumberedRingsWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/late-consent.mu:47 */
 function onCastWord(x: NumberedRingsWork, { payload }: CastWord): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: payload }) }))
 }
 
-/** spec/cluster/models/late-consent.mu:48 */
 function onDeliver(x: NumberedRingsWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -282,10 +273,7 @@ const rulesOfNumberedRings: Rules<NumberedRingsConfig, NumberedRingsState> = {
   draft: (before, write) => produce<NumberedRingsState, Open<NumberedRingsState>>(before, write),
 }
 
-/**
- * Gives the abstract views increasing ring ids, by which the members recognise late messages.
- * (spec/cluster/models/late-consent.mu:34)
- */
+/** Gives the abstract views increasing ring ids, by which the members recognise late messages. */
 export const NumberedRings: Machine<NumberedRingsConfig, NumberedRingsState, {
   hears: View | CastWord | Deliver,
   emits: Multicast | GotWord | Regular,
@@ -294,7 +282,7 @@ export const NumberedRings: Machine<NumberedRingsConfig, NumberedRingsState, {
   kind: 'machine',
   name: 'NumberedRings',
   module: 'cluster/models/late-consent',
-  hash: 'ab013343a2e60737a5f9f846401d3c279331cd52ba2599e6d30db6a433050b80',
+  hash: $hashes['cluster/models/late-consent.NumberedRings'],
   config: settingsOfNumberedRings.fields,
   phases: [],
   state: rulesOfNumberedRings.state,
@@ -353,7 +341,6 @@ function reactOfFreshConsent(name: string): Reaction<FreshConsentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/late-consent.mu:71 */
 function onRegular(x: FreshConsentWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   state.views = x.wrote(0, put(state.views, node, members))
@@ -362,13 +349,11 @@ function onRegular(x: FreshConsentWork, { members }: Regular, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/late-consent.mu:75 */
 function onConsentAsked(x: FreshConsentWork, node: NodeId): void {
   const { state } = x
   state.awaited = x.wrote(3, put(state.awaited, node, valueAt(state.views, node, '75:46')))
 }
 
-/** spec/cluster/models/late-consent.mu:76 */
 function onNotSwitchingOff(x: FreshConsentWork, { proposal }: NotSwitchingOff, node: NodeId): void {
   const { state } = x
   if (x.asked(4, has(state.awaited, proposal.fencer))) {
@@ -380,7 +365,6 @@ function onNotSwitchingOff(x: FreshConsentWork, { proposal }: NotSwitchingOff, n
   }
 }
 
-/** spec/cluster/models/late-consent.mu:81 */
 function onSwitchOnDecided(x: FreshConsentWork, { allowed }: SwitchOnDecided, node: NodeId): void {
   const { state } = x
   x.assert(6, 'consented', !allowed || size(valueAt(state.awaited, node, '82:38')) === 0)
@@ -422,15 +406,12 @@ const rulesOfFreshConsent: Rules<FreshConsentConfig, FreshConsentState> = {
   draft: (before, write) => produce<FreshConsentState, Open<FreshConsentState>>(before, write),
 }
 
-/**
- * A call of `on` is allowed only when every member has consented to it on the fencer's present ring.
- * (spec/cluster/models/late-consent.mu:65)
- */
+/** A call of `on` is allowed only when every member has consented to it on the fencer's present ring. */
 export const FreshConsent: Machine<FreshConsentConfig, FreshConsentState> = {
   kind: 'monitor',
   name: 'FreshConsent',
   module: 'cluster/models/late-consent',
-  hash: 'c0537b7d2a48693d9dab10360ceba1f4ab11fcc55fc25eb4a365a90ba32c883f',
+  hash: $hashes['cluster/models/late-consent.FreshConsent'],
   config: settingsOfFreshConsent.fields,
   phases: [],
   state: rulesOfFreshConsent.state,

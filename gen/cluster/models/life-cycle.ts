@@ -99,6 +99,7 @@ import {
   TurnedAwayShape,
 } from '../../cluster/replication/introductions.ts'
 import type { Revision } from '../../cluster/revisions.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Cib, Constraint, Location } from '../../policy/cib.ts'
 import { exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
@@ -120,7 +121,7 @@ const { int, itemAt, min, nested, replaceAt, valueAt } = partialOps(file)
  * What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
  * the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
  * state folder: that of a cluster with another key, that of one with the very same files, a damaged one, an empty one, or one of
- * release 0.4.2. (spec/cluster/models/life-cycle.mu:34)
+ * release 0.4.2.
  */
 export type Overhaul =
   | 'Renamed'
@@ -133,40 +134,30 @@ export type Overhaul =
   | 'EmptyFolder'
   | 'EarlierFolder'
 
-/** spec/cluster/models/life-cycle.mu:44 */
 export type Prepare = Rec & { readonly kind: 'Prepare'; readonly overhaul: Overhaul }
 
 /**
  * An export whose nodes are right, have other ids, include a retired machine, or lack a member. The last sets `maintenance-mode`.
- * (spec/cluster/models/life-cycle.mu:47)
  */
 export type Export = 'Current' | 'OtherIds' | 'OldName' | 'Fewer' | 'InMaintenance'
 
-/** spec/cluster/models/life-cycle.mu:48 */
 export type LoadExport = Rec & { readonly kind: 'LoadExport'; readonly export: Export }
 
-/** A reload of a newer file, which gives id 3 to `z` or lacks it. (spec/cluster/models/life-cycle.mu:50) */
+/** A reload of a newer file, which gives id 3 to `z` or lacks it. */
 export type ReloadFile = Rec & { readonly kind: 'ReloadFile'; readonly reuses: boolean }
 
-/**
- * A reload of a file that calls node 3 as the CIB of release 0.4.2 does.
- * (spec/cluster/models/life-cycle.mu:52)
- */
+/** A reload of a file that calls node 3 as the CIB of release 0.4.2 does. */
 export type ListStoredName = Rec & { readonly kind: 'ListStoredName' }
 
-/** spec/cluster/models/life-cycle.mu:53 */
 export type StopNode = Rec & { readonly kind: 'StopNode' }
 
 /**
  * The ground truth: a machine has booted as the emitting node, has started or stopped the resource, or was switched off as `node`.
- * (spec/cluster/models/life-cycle.mu:56)
  */
 export type MachineBooted = Rec & { readonly kind: 'MachineBooted'; readonly name: string; readonly formerly: string }
 
-/** spec/cluster/models/life-cycle.mu:57 */
 export type MachineRuns = Rec & { readonly kind: 'MachineRuns'; readonly name: string; readonly active: boolean }
 
-/** spec/cluster/models/life-cycle.mu:58 */
 export type MachineFenced = Rec & { readonly kind: 'MachineFenced'; readonly name: string; readonly node: NodeId }
 
 export const OverhaulShape: EnumShape = {
@@ -290,7 +281,7 @@ export const shopHome: Home = Home$({ name: 'shop', keys: setOf<string>(['key'])
 
 export const dynamicList: Listing = Listing$({ dynamic: true, version: 0, ids: setOf<NodeId>([1, 2, 3]) })
 
-/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:65) */
+/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. */
 export function cibWith(source: string, names: List<string>, hosts: SortedMap<NodeId, number>): Cluster {
   let cib: Cib = trial(names, true, List.of<number>())
   for (const h of indices(names).items) {
@@ -337,7 +328,7 @@ export function cibWith(source: string, names: List<string>, hosts: SortedMap<No
   return Cluster$({ source, cib, hosts })
 }
 
-/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:89) */
+/** The exports as release 0.4.2 compiled and stored them. */
 export function exported(export2: Export): Cluster {
   return nested(
     () => {
@@ -363,7 +354,6 @@ export function exported(export2: Export): Cluster {
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:97 */
 export function storedAs(cluster: Cluster, seq: number): Stored {
   const lineage = List.of<Revision>(Revision$({ ring: Ring$({ rep: 1, seq }), epoch: 1 }))
   return Stored$({
@@ -379,7 +369,6 @@ export function storedAs(cluster: Cluster, seq: number): Stored {
   })
 }
 
-/** spec/cluster/models/life-cycle.mu:297 */
 export function firstCib(): Cluster {
   return alter(exported('Current'), { source: 'first' })
 }
@@ -482,13 +471,11 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:142 */
 function onPrepare(x: InstallationWork, { overhaul }: Prepare): void {
   const { state } = x
   state.planned = x.wrote(19, overhaul)
 }
 
-/** spec/cluster/models/life-cycle.mu:143 */
 function onStart(x: InstallationWork): void {
   const { state } = x
   const formerly: string = state.planned === 'Replaced' ? 'z' : state.name
@@ -508,7 +495,6 @@ function onStart(x: InstallationWork): void {
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:173 */
 function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
   const { config, state } = x
   if (x.asked(22, !config.full)) {
@@ -516,29 +502,24 @@ function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:176 */
 function onSaveHome(x: InstallationWork, { home }: SaveHome): void {
   const { state } = x
   state.diskHome = x.wrote(24, home)
 }
 
-/** spec/cluster/models/life-cycle.mu:177 */
 function onSaveKeptNames(x: InstallationWork, { kept }: SaveKeptNames): void {
   const { state } = x
   state.diskNames = x.wrote(25, kept)
 }
 
-/** spec/cluster/models/life-cycle.mu:178 */
 function onFirstCib(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:179 */
 function onSynchronized(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:194 */
 function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   const { config, state } = x
   state.listed = x.wrote(
@@ -554,19 +535,16 @@ function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:200 */
 function onListStoredName(x: InstallationWork): void {
   const { state } = x
   state.listed = x.wrote(28, put(state.listed, 3, 'y'))
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:204 */
 function onStopNode(x: InstallationWork): void {
   x.emit(Ask$({ kind: 'Ask', id: 2, order: Retire$({ kind: 'Retire' }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:205 */
 function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): void {
   x.emit(SupplyCib$({ kind: 'SupplyCib', cluster: exported(export2) }))
   x.emit(Ask$({
@@ -576,7 +554,6 @@ function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): voi
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:210 */
 function onView(x: InstallationWork, { members }: View): void {
   const { state } = x
   state.view = x.wrote(29, members)
@@ -586,12 +563,10 @@ function onView(x: InstallationWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:217 */
 function onAnnounce(x: InstallationWork, { word: msg }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:218 */
 function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -616,7 +591,6 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:232 */
 function onRun(x: InstallationWork, { job }: Run): void {
   const { state } = x
   if (x.asked(35, job.task !== taskMonitor)) {
@@ -635,14 +609,12 @@ function onRun(x: InstallationWork, { job }: Run): void {
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:246 */
 function onFencingWanted(x: InstallationWork, { node, request }: FencingWanted): void {
   const { state } = x
   state.targets = x.wrote(37, put(state.targets, node, request.name))
   x.arm(fences, 5000)
 }
 
-/** spec/cluster/models/life-cycle.mu:250 */
 function onFences(x: InstallationWork): void {
   const { state } = x
   for (const [node, target] of pairs(state.targets)) {
@@ -652,7 +624,6 @@ function onFences(x: InstallationWork): void {
   state.targets = x.wrote(38, emptyMap<NodeId, string>())
 }
 
-/** spec/cluster/models/life-cycle.mu:152 */
 function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   const { self, state } = x
   if (x.asked(0, among<Overhaul>(overhaul, 'Renamed', 'Replaced'))) {
@@ -685,7 +656,6 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:180 */
 function describe(x: InstallationWork): void {
   const { config, state } = x
   const names = mapValues(
@@ -788,7 +758,6 @@ const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
 
 /**
  * A machine with its files, its state folder, its agent and its end of the ring. A crash leaves its resource running.
- * (spec/cluster/models/life-cycle.mu:113)
  */
 export const Installation: Machine<InstallationConfig, InstallationState, {
   hears: Prepare
@@ -828,7 +797,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
   kind: 'machine',
   name: 'Installation',
   module: 'cluster/models/life-cycle',
-  hash: 'd20af0bdca8d4906a95666defc6bad17456cd1921b7fb35993f08a9919cbb8c2',
+  hash: $hashes['cluster/models/life-cycle.Installation'],
   config: settingsOfInstallation.fields,
   phases: [],
   state: rulesOfInstallation.state,
@@ -930,14 +899,12 @@ function reactOfMachines(name: string): Reaction<MachinesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:269 */
 function onMachineBooted(x: MachinesWork, { name: name2, formerly }: MachineBooted, node: NodeId): void {
   const { state } = x
   state.booted = x.wrote(0, put(state.booted, node, name2))
   state.running = x.wrote(1, without(state.running, setOf<string>([formerly])))
 }
 
-/** spec/cluster/models/life-cycle.mu:273 */
 function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, node: NodeId): void {
   const { state } = x
   state.running = x.wrote(
@@ -947,7 +914,6 @@ function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, no
   x.assert(3, 'once', size(state.running) <= 1)
 }
 
-/** spec/cluster/models/life-cycle.mu:277 */
 function onMachineFenced(x: MachinesWork, { name: name2, node: target }: MachineFenced, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -960,7 +926,6 @@ function onMachineFenced(x: MachinesWork, { name: name2, node: target }: Machine
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
 
-/** spec/cluster/models/life-cycle.mu:281 */
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
@@ -973,7 +938,6 @@ function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): v
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:286 */
 function onTurnedAway(x: MachinesWork, node: NodeId): void {
   const { state } = x
   state.turnedAway = x.wrote(9, true)
@@ -1010,12 +974,11 @@ const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
   draft: (before, write) => produce<MachinesState, Open<MachinesState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:261 */
 export const Machines: Machine<MachinesConfig, MachinesState> = {
   kind: 'monitor',
   name: 'Machines',
   module: 'cluster/models/life-cycle',
-  hash: '145ae118fa68194db4e772307892bd52603f635bab31fbbf33049003e0337914',
+  hash: $hashes['cluster/models/life-cycle.Machines'],
   config: settingsOfMachines.fields,
   phases: [],
   state: rulesOfMachines.state,
@@ -1064,7 +1027,6 @@ function reactOfFolders(name: string): Reaction<FoldersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:290 */
 function onPlannedOfFolders(x: FoldersWork, { cluster }: Planned, node: NodeId): void {
   if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
   x.assert(1, 'ownCibOnly', cluster.source !== 'staging')
@@ -1090,12 +1052,11 @@ const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
   draft: (before, write) => produce<FoldersState, Open<FoldersState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:289 */
 export const Folders: Machine<FoldersConfig, FoldersState> = {
   kind: 'monitor',
   name: 'Folders',
   module: 'cluster/models/life-cycle',
-  hash: 'e5ad1fa1f6a9c7f22ed07c76794b86bb9e6ba19ddfcb1fce4e485ac597eb9f8a',
+  hash: $hashes['cluster/models/life-cycle.Folders'],
   config: settingsOfFolders.fields,
   phases: [],
   state: rulesOfFolders.state,
@@ -1144,7 +1105,6 @@ function reactOfSupplied(name: string): Reaction<SuppliedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:422 */
 function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId): void {
   x.assert(
     0,
@@ -1170,12 +1130,11 @@ const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
   draft: (before, write) => produce<SuppliedState, Open<SuppliedState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:421 */
 export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
   kind: 'monitor',
   name: 'Supplied',
   module: 'cluster/models/life-cycle',
-  hash: '3225e2476cb075724723a683cbd0147b9165c85df15bf4a82b5534e71e127bc9',
+  hash: $hashes['cluster/models/life-cycle.Supplied'],
   config: settingsOfSupplied.fields,
   phases: [],
   state: rulesOfSupplied.state,

@@ -45,6 +45,7 @@ import { preferring, set, sized, trial, value, withAddressAfter } from '../../cl
 import { type Command, CommandShape, type Fail, FailShape, labelIn } from '../../cluster/models/world.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
 import {
   exitError,
@@ -68,7 +69,7 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/migration.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
-/** `definition` is the label of the call's parameters. (spec/cluster/models/migration.mu:20) */
+/** `definition` is the label of the call's parameters. */
 export type GuestCall = Rec & {
   readonly kind: 'GuestCall'
   readonly job: Job
@@ -76,7 +77,6 @@ export type GuestCall = Rec & {
   readonly definition: string
 }
 
-/** spec/cluster/models/migration.mu:21 */
 export type GuestResult = Rec & {
   readonly kind: 'GuestResult'
   readonly job: Job
@@ -84,13 +84,9 @@ export type GuestResult = Rec & {
   readonly definition: string
 }
 
-/**
- * Puts the node into standby. A model can bound it apart from another `Command`.
- * (spec/cluster/models/migration.mu:24)
- */
+/** Puts the node into standby. A model can bound it apart from another `Command`. */
 export type Evacuate = Rec & { readonly kind: 'Evacuate' }
 
-/** spec/cluster/models/migration.mu:25 */
 export type DeleteGuest = Rec & { readonly kind: 'DeleteGuest' }
 
 export const GuestCallShape: RecordShape = {
@@ -129,7 +125,6 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const GuestCall$ = maker<GuestCall>('kind', 'job', 'target', 'definition')
 
-/** spec/cluster/models/migration.mu:27 */
 export function migrating(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -138,15 +133,12 @@ export function migrating(given2: Cluster): Cluster {
   })
 }
 
-/**
- * The guest, and an address that is ordered after it. Both start on node 1.
- * (spec/cluster/models/migration.mu:243)
- */
+/** The guest, and an address that is ordered after it. Both start on node 1. */
 export function withDependent(count: number): Cluster {
   return migrating(preferring(withAddressAfter(sized(count), taskStart), 1, 'a'))
 }
 
-/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:284) */
+/** The guest has another agent, and node 1 is in standby. */
 export function withNewAgent(given2: Cluster): Cluster {
   let cluster: Cluster = onStandby(given2)
   cluster = alter(cluster, {
@@ -162,7 +154,6 @@ export function withNewAgent(given2: Cluster): Cluster {
   return cluster
 }
 
-/** spec/cluster/models/migration.mu:289 */
 export function onStandby(given2: Cluster): Cluster {
   let cluster: Cluster = given2
   cluster = alter(cluster, {
@@ -185,7 +176,7 @@ export function onStandby(given2: Cluster): Cluster {
 
 /**
  * The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
- * scheduler reads first. (spec/cluster/models/migration.mu:308)
+ * scheduler reads first.
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
@@ -260,26 +251,22 @@ function reactOfHypervisors(name: string): Reaction<HypervisorsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:43 */
 function onFail(x: HypervisorsWork): void {
   const { state } = x
   state.failing = x.wrote(0, true)
 }
 
-/** spec/cluster/models/migration.mu:44 */
 function onPoweredOff(x: HypervisorsWork, { machine }: PoweredOff): void {
   const { state } = x
   state.guests = x.wrote(1, without(state.guests, setOf<NodeId>([machine])))
   state.unpowered = x.wrote(2, union(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:48 */
 function onPoweredOn(x: HypervisorsWork, { machine }: PoweredOn): void {
   const { state } = x
   state.unpowered = x.wrote(3, without(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:49 */
 function onGuestCall(x: HypervisorsWork, { job, target, definition }: GuestCall, peer: NodeId): void {
   const { state } = x
   if (!x.asked(4, !has(state.unpowered, peer))) return x.refuse(4) // it has no power
@@ -379,7 +366,6 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
 /**
  * Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure. A stop or a
  * probe with other parameters than those of the start does not find the guest.
- * (spec/cluster/models/migration.mu:32)
  */
 export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   hears: Fail | PoweredOff | PoweredOn,
@@ -389,7 +375,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'cluster/models/migration',
-  hash: 'f9f4801b45a791aeceb70ecb682b80a7c62996db4ee18345ffcd1175d00b42cb',
+  hash: $hashes['cluster/models/migration.Hypervisors'],
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -475,19 +461,16 @@ function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:97 */
 function onSynchronized(x: GuestAgentWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(3, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:98 */
 function onReconfigured(x: GuestAgentWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(4, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:99 */
 function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   const { self, state } = x
   const assigned = setOf<number | null>(transition.work.resources.items.filter(r => r.name === 'web').map(r => r.place))
@@ -498,7 +481,6 @@ function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   state.planned = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:104 */
 function onDeleteGuest(x: GuestAgentWork): void {
   let without2: Cluster = migrating(sized(3))
   without2 = alter(without2, {
@@ -513,18 +495,15 @@ function onDeleteGuest(x: GuestAgentWork): void {
   }))
 }
 
-/** spec/cluster/models/migration.mu:109 */
 function onEvacuate(x: GuestAgentWork): void {
   x.emit(Command$({ kind: 'Command', wish: 'Standby' }))
 }
 
-/** spec/cluster/models/migration.mu:110 */
 function onExecute(x: GuestAgentWork, { job, action }: Execute): void {
   const { state } = x
   state.reprobing = x.wrote(7, job.task === taskMonitor && action < 0)
 }
 
-/** spec/cluster/models/migration.mu:111 */
 function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): void {
   const { config, state } = x
   x.emit(ParametersCompared$({
@@ -534,7 +513,6 @@ function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): voi
   }))
 }
 
-/** spec/cluster/models/migration.mu:117 */
 function onRun(x: GuestAgentWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(8, job.name === 'address')) {
@@ -572,18 +550,15 @@ function onRun(x: GuestAgentWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/migration.mu:131 */
 function onCopies(x: GuestAgentWork, { job }: Copies): void {
   const { config, state } = x
   x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target, definition: state.planned }), config.room)
 }
 
-/** spec/cluster/models/migration.mu:132 */
 function onGuestResult(x: GuestAgentWork, { job, code, definition }: GuestResult): void {
   end(x, job, code, definition)
 }
 
-/** spec/cluster/models/migration.mu:133 */
 function end(x: GuestAgentWork, job: Job, code: number, definition: string): void {
   const { state } = x
   const it = activeRecordAfter(job.task, job.interval, statusDone, code, state.recorded !== null)
@@ -638,10 +613,7 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
   draft: (before, write) => produce<GuestAgentState, Open<GuestAgentState>>(before, write),
 }
 
-/**
- * Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does.
- * (spec/cluster/models/migration.mu:78)
- */
+/** Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does. */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   hears: Synchronized | Reconfigured | Planned | DeleteGuest | Evacuate | Execute | CompareParameters | Run,
   emits: Ended | Ask | Command | ParametersCompared,
@@ -650,7 +622,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'cluster/models/migration',
-  hash: 'dfe669caa54e267fc0fa23f043ee3e24bc60186c3959ec43d552b1100a604fcf',
+  hash: $hashes['cluster/models/migration.GuestAgent'],
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,

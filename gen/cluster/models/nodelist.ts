@@ -62,6 +62,7 @@ import {
   ShareNodelistShape,
 } from '../../cluster/nodelist.ts'
 import type { Ending } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import { statusDone } from '../../policy/ocf.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
@@ -76,29 +77,23 @@ const { int, min, valueAt } = partialOps(file)
 
 /**
  * The payload of a multicast. Abstract views have no sequence numbers, which controllers need, so the members first agree on one.
- * (spec/cluster/models/nodelist.mu:18)
  */
 export type Carried =
   | Rec & { readonly kind: 'Highest'; readonly seq: number }
   | Rec & { readonly kind: 'Word'; readonly word: CibWord }
 
-/** spec/cluster/models/nodelist.mu:19 */
 export type View = Rec & { readonly kind: 'View'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/nodelist.mu:20 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Carried }
 
-/** spec/cluster/models/nodelist.mu:21 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Carried; readonly from: NodeId }
 
 /**
  * The new contents of a reloaded file. `With` and `Without`: it lists node 3, or does not. `Newer`: it lacks node 3 and has a higher
  * version. `Blank`: it has no nodelist. `Broken`: it lacks node 3 and has an error, so the reload fails.
- * (spec/cluster/models/nodelist.mu:25)
  */
 export type Edit = 'With' | 'Without' | 'Newer' | 'Blank' | 'Broken'
 
-/** spec/cluster/models/nodelist.mu:26 */
 export type Edited = Rec & { readonly kind: 'Edited'; readonly edit: Edit }
 
 export const CarriedShape: EnumShape = {
@@ -172,7 +167,6 @@ export const original: Listing = Listing$({ dynamic: true, version: 0, ids: ever
 
 export const static_: Listing = alter(original, { dynamic: false })
 
-/** spec/cluster/models/nodelist.mu:151 */
 export function founders(): Cluster {
   return Cluster$({
     source: '',
@@ -235,7 +229,6 @@ function reactOfSurroundings(name: string): Reaction<SurroundingsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/nodelist.mu:47 */
 function onView(x: SurroundingsWork, { members }: View): void {
   const { state } = x
   state.view = x.wrote(0, members)
@@ -245,12 +238,10 @@ function onView(x: SurroundingsWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/nodelist.mu:54 */
 function onAnnounce(x: SurroundingsWork, { word: msg }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
-/** spec/cluster/models/nodelist.mu:55 */
 function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -275,19 +266,16 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/cluster/models/nodelist.mu:69 */
 function onRun(x: SurroundingsWork, { job }: Run): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code: job.expected, at: 0, reason: '' }) }))
 }
 
-/** spec/cluster/models/nodelist.mu:72 */
 function onFencingWanted(x: SurroundingsWork, { node }: FencingWanted): void {
   const { state } = x
   state.lost = x.wrote(6, union(state.lost, setOf<NodeId>([node])))
   x.arm(fences, 5000)
 }
 
-/** spec/cluster/models/nodelist.mu:76 */
 function onFences(x: SurroundingsWork): void {
   const { state } = x
   for (const node of state.lost.items) {
@@ -296,7 +284,6 @@ function onFences(x: SurroundingsWork): void {
   state.lost = x.wrote(7, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/nodelist.mu:80 */
 function onEdited(x: SurroundingsWork, { edit }: Edited): void {
   const { config } = x
   const ids = edit === 'With'
@@ -342,10 +329,7 @@ const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
   draft: (before, write) => produce<SurroundingsState, Open<SurroundingsState>>(before, write),
 }
 
-/**
- * Simulates the ring, the agents and the fencer. Agents answer at once, and fencing takes time.
- * (spec/cluster/models/nodelist.mu:33)
- */
+/** Simulates the ring, the agents and the fencer. Agents answer at once, and fencing takes time. */
 export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   hears: View | Announce | Deliver | Run | FencingWanted | Edited,
   emits: Multicast | Announced | Regular | QuorumChanged | SyncDone | Ended | FencingOver | Relisted,
@@ -354,7 +338,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   kind: 'machine',
   name: 'Surroundings',
   module: 'cluster/models/nodelist',
-  hash: '902b0c631fa19c2b3948eae9e9df73809786e84fe76677320534ec1b2d6fabd3',
+  hash: $hashes['cluster/models/nodelist.Surroundings'],
   config: settingsOfSurroundings.fields,
   phases: [],
   state: rulesOfSurroundings.state,
@@ -437,7 +421,6 @@ function reactOfNodelistLaws(name: string): Reaction<NodelistLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/nodelist.mu:107 */
 function onRegular(x: NodelistLawsWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, members))
@@ -447,13 +430,11 @@ function onRegular(x: NodelistLawsWork, { members }: Regular, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/nodelist.mu:112 */
 function onFencingOver(x: NodelistLawsWork, { node: target }: FencingOver, node: NodeId): void {
   const { state } = x
   state.unfenced = x.wrote(4, without(state.unfenced, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/nodelist.mu:113 */
 function onRelisted(x: NodelistLawsWork, { listing, succeeded }: Relisted, node: NodeId): void {
   const { state } = x
   // nothing has changed
@@ -468,21 +449,18 @@ function onRelisted(x: NodelistLawsWork, { listing, succeeded }: Relisted, node:
   state.prompted = x.wrote(9, union(state.prompted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/nodelist.mu:119 */
 function onCrash(x: NodelistLawsWork, node: NodeId): void {
   const { state } = x
   state.files = x.wrote(10, dropKeys(state.files, setOf<NodeId>([node])))
   state.edges = x.wrote(11, without(state.edges, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/nodelist.mu:123 */
 function onShareNodelist(x: NodelistLawsWork, node: NodeId): void {
   const { state } = x
   x.assert(12, 'onlyOnChange', has(state.prompted, node))
   state.prompted = x.wrote(13, without(state.prompted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/nodelist.mu:128 */
 function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -506,12 +484,10 @@ function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): 
   state.removals = x.wrote(18, state.removals || size(removed) !== 0)
 }
 
-/** spec/cluster/models/nodelist.mu:103 */
 function fileOfNodelistLaws({ state }: NodelistLawsReading, node: NodeId): Listing {
   return get(state.files, node) ?? original
 }
 
-/** spec/cluster/models/nodelist.mu:104 */
 function deciding(x: NodelistLawsReading, node: NodeId): SortedSet<SortedSet<NodeId>> {
   const { state } = x
   return setOf<SortedSet<NodeId>>(
@@ -569,15 +545,12 @@ const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
   draft: (before, write) => produce<NodelistLawsState, Open<NodelistLawsState>>(before, write),
 }
 
-/**
- * Checks each amendment against an independent record of files, rings and fencing.
- * (spec/cluster/models/nodelist.mu:92)
- */
+/** Checks each amendment against an independent record of files, rings and fencing. */
 export const NodelistLaws: Machine<NodelistLawsConfig, NodelistLawsState> = {
   kind: 'monitor',
   name: 'NodelistLaws',
   module: 'cluster/models/nodelist',
-  hash: '2a51cb92530821e55bad5e301e7eb5729e07e38c4ccb7affd6d41bae7f967513',
+  hash: $hashes['cluster/models/nodelist.NodelistLaws'],
   config: settingsOfNodelistLaws.fields,
   phases: [],
   state: rulesOfNodelistLaws.state,
@@ -636,22 +609,18 @@ function reactOfSilence(name: string): Reaction<SilenceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/nodelist.mu:145 */
 function onShareNodelistOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(0, 'sharesNothing', false)
 }
 
-/** spec/cluster/models/nodelist.mu:146 */
 function onAmendOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(1, 'amendsNothing', false)
 }
 
-/** spec/cluster/models/nodelist.mu:147 */
 function onPeersAre(x: SilenceWork, node: NodeId): void {
   x.assert(2, 'keepsPeers', false)
 }
 
-/** spec/cluster/models/nodelist.mu:148 */
 function onDeferred(x: SilenceWork, node: NodeId): void {
   x.assert(3, 'warnsOfNothing', false)
 }
@@ -676,12 +645,12 @@ const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {
   draft: (before, write) => produce<SilenceState, Open<SilenceState>>(before, write),
 }
 
-/** NL10: without `dynamic: 1`, the machine has no effect. (spec/cluster/models/nodelist.mu:144) */
+/** NL10: without `dynamic: 1`, the machine has no effect. */
 export const Silence: Machine<SilenceConfig, SilenceState> = {
   kind: 'monitor',
   name: 'Silence',
   module: 'cluster/models/nodelist',
-  hash: '1d4be151294417b49c45f68246f8a32662572b3808a7cbad45ad9aed6121e836',
+  hash: $hashes['cluster/models/nodelist.Silence'],
   config: settingsOfSilence.fields,
   phases: [],
   state: rulesOfSilence.state,

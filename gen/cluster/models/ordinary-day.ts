@@ -34,6 +34,7 @@ import {
 import { monitored, promotable, sized, unmanaged, withAddress } from '../../cluster/models/cibs.ts'
 import { failed } from '../../cluster/outcomes.ts'
 import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import { taskNotify, taskStart, taskStop } from '../../policy/ocf.ts'
 
 /**
@@ -44,10 +45,7 @@ import { taskNotify, taskStart, taskStop } from '../../policy/ocf.ts'
 const file = 'spec/cluster/models/ordinary-day.mu'
 const { int } = partialOps(file)
 
-/**
- * A promotable clone, and an address that starts after its promotion.
- * (spec/cluster/models/ordinary-day.mu:24)
- */
+/** A promotable clone, and an address that starts after its promotion. */
 export function database(count: number): Cluster {
   return withAddress(promotable(sized(count), false))
 }
@@ -87,7 +85,6 @@ function reactOfNoEndlessNotifying(name: string): Reaction<NoEndlessNotifyingWor
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:46 */
 function onExecute(x: NoEndlessNotifyingWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   state.notifications = x.wrote(0, job.task === taskNotify ? int(state.notifications + 1, '47:53') : 0)
@@ -116,13 +113,12 @@ const rulesOfNoEndlessNotifying: Rules<NoEndlessNotifyingConfig, NoEndlessNotify
 
 /**
  * Counts the notifications since the last start, stop, promotion or demotion. More than a graph has show that it is being repeated.
- * (spec/cluster/models/ordinary-day.mu:42)
  */
 export const NoEndlessNotifying: Machine<NoEndlessNotifyingConfig, NoEndlessNotifyingState> = {
   kind: 'monitor',
   name: 'NoEndlessNotifying',
   module: 'cluster/models/ordinary-day',
-  hash: 'c47134f97b065506e81ed34c96a6a56d88d5abd808254663ebcb3fc491d638a7',
+  hash: $hashes['cluster/models/ordinary-day.NoEndlessNotifying'],
   config: settingsOfNoEndlessNotifying.fields,
   phases: [],
   state: rulesOfNoEndlessNotifying.state,
@@ -181,31 +177,26 @@ function reactOfNoSecondStart(name: string): Reaction<NoSecondStartWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:94 */
 function onPlanned(x: NoSecondStartWork, { cluster }: Planned, node: NodeId): void {
   const { state } = x
   state.leftAlone = x.wrote(0, same(cluster.cib.resources, unmanaged(monitored(sized(1))).cib.resources))
 }
 
-/** spec/cluster/models/ordinary-day.mu:97 */
 function onReconfigured(x: NoSecondStartWork, node: NodeId): void {
   const { state } = x
   state.leftAlone = x.wrote(1, false)
 }
 
-/** spec/cluster/models/ordinary-day.mu:98 */
 function onActivated(x: NoSecondStartWork, node: NodeId): void {
   const { state } = x
   state.startedByHand = x.wrote(2, state.leftAlone)
 }
 
-/** spec/cluster/models/ordinary-day.mu:99 */
 function onDeactivated(x: NoSecondStartWork, node: NodeId): void {
   const { state } = x
   state.startedByHand = x.wrote(3, false)
 }
 
-/** spec/cluster/models/ordinary-day.mu:100 */
 function onExecuteOfNoSecondStart(x: NoSecondStartWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (x.asked(4, job.interval === 0)) {
@@ -242,13 +233,12 @@ const rulesOfNoSecondStart: Rules<NoSecondStartConfig, NoSecondStartState> = {
 
 /**
  * The cluster does not start a resource that was started by hand while it was unmanaged and no action was in flight.
- * (spec/cluster/models/ordinary-day.mu:89)
  */
 export const NoSecondStart: Machine<NoSecondStartConfig, NoSecondStartState> = {
   kind: 'monitor',
   name: 'NoSecondStart',
   module: 'cluster/models/ordinary-day',
-  hash: 'b4b10648ba2241da6437ef62f82d50fd52912df126b05b9da93c9f9c1c92adf3',
+  hash: $hashes['cluster/models/ordinary-day.NoSecondStart'],
   config: settingsOfNoSecondStart.fields,
   phases: [],
   state: rulesOfNoSecondStart.state,
@@ -304,13 +294,11 @@ function reactOfFailureFound(name: string): Reaction<FailureFoundWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:134 */
 function onCancelRecurring(x: FailureFoundWork, node: NodeId): void {
   const { state } = x
   state.cancelled = x.wrote(0, true)
 }
 
-/** spec/cluster/models/ordinary-day.mu:135 */
 function onAnnounce(x: FailureFoundWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   matched: {
@@ -349,15 +337,12 @@ const rulesOfFailureFound: Rules<FailureFoundConfig, FailureFoundState> = {
   draft: (before, write) => produce<FailureFoundState, Open<FailureFoundState>>(before, write),
 }
 
-/**
- * Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one.
- * (spec/cluster/models/ordinary-day.mu:129)
- */
+/** Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one. */
 export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: '0b5f06481bd8dad8e54946585683126ee5a83929669fa050b8927a7a0398284b',
+  hash: $hashes['cluster/models/ordinary-day.FailureFound'],
   config: settingsOfFailureFound.fields,
   phases: [],
   state: rulesOfFailureFound.state,
@@ -410,13 +395,11 @@ function reactOfRecoveredOnce(name: string): Reaction<RecoveredOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:182 */
 function onConditionChanged(x: RecoveredOnceWork, { condition }: ConditionChanged, node: NodeId): void {
   const { state } = x
   state.hasFailed = x.wrote(0, state.hasFailed || condition === null)
 }
 
-/** spec/cluster/models/ordinary-day.mu:183 */
 function onExecuteOfRecoveredOnce(x: RecoveredOnceWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, job.name === 'web')) return x.refuse(1) // it is another resource
@@ -451,13 +434,12 @@ const rulesOfRecoveredOnce: Rules<RecoveredOnceConfig, RecoveredOnceState> = {
 
 /**
  * `web` is stopped only if it has failed since its start. `NoNeedlessDisruption` accepts the record of any failure that really happened.
- * (spec/cluster/models/ordinary-day.mu:178)
  */
 export const RecoveredOnce: Machine<RecoveredOnceConfig, RecoveredOnceState> = {
   kind: 'monitor',
   name: 'RecoveredOnce',
   module: 'cluster/models/ordinary-day',
-  hash: 'c084650cb6e627ebfc29dd1645333c9ea2f1729800c5fd201f820ef0349cc27a',
+  hash: $hashes['cluster/models/ordinary-day.RecoveredOnce'],
   config: settingsOfRecoveredOnce.fields,
   phases: [],
   state: rulesOfRecoveredOnce.state,

@@ -36,6 +36,7 @@ import {
 import { set, trial, value } from '../../cluster/models/cibs.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { type Notice, NoticeShape } from '../../cluster/recovery.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
 import {
   exitError,
@@ -58,17 +59,14 @@ const { int, itemAt } = partialOps(file)
 
 /**
  * Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
- * `StepBack`: this node goes into standby. (spec/cluster/models/recovery.mu:19)
+ * `StepBack`: this node goes into standby.
  */
 export type BaseDies = Rec & { readonly kind: 'BaseDies' }
 
-/** spec/cluster/models/recovery.mu:20 */
 export type BaseBreaks = Rec & { readonly kind: 'BaseBreaks' }
 
-/** spec/cluster/models/recovery.mu:21 */
 export type Forgive = Rec & { readonly kind: 'Forgive' }
 
-/** spec/cluster/models/recovery.mu:22 */
 export type StepBack = Rec & { readonly kind: 'StepBack' }
 
 export const BaseDiesShape: RecordShape = { kind: 'record', name: 'BaseDies', tag: true, fields: [] }
@@ -91,7 +89,6 @@ const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
 export const threshold: number = 3
 
-/** spec/cluster/models/recovery.mu:111 */
 export function grouped(): Cluster {
   const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
   const member = alter(itemAt(cib.resources, 0, '113:31'), { parent: 0 })
@@ -168,7 +165,6 @@ function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:42 */
 function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   const { state } = x
   if (x.asked(0, job.task === taskStart)) {
@@ -193,7 +189,6 @@ function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   }
 }
 
-/** spec/cluster/models/recovery.mu:57 */
 function onWorks(x: GroupAgentsWork, { job }: Works): void {
   const { config, state } = x
   const fails = job.task === taskSettle || job.task === taskStart && job.name === 'base' && state.broken
@@ -211,7 +206,6 @@ function onWorks(x: GroupAgentsWork, { job }: Works): void {
   end(x, job, fails ? exitError : exitOk)
 }
 
-/** spec/cluster/models/recovery.mu:70 */
 function onBaseDies(x: GroupAgentsWork): void {
   const { state } = x
   if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
@@ -219,13 +213,11 @@ function onBaseDies(x: GroupAgentsWork): void {
   state.deaths = x.wrote(10, int(state.deaths + 1, '73:15'))
 }
 
-/** spec/cluster/models/recovery.mu:75 */
 function onBaseBreaks(x: GroupAgentsWork): void {
   const { state } = x
   state.broken = x.wrote(11, true)
 }
 
-/** spec/cluster/models/recovery.mu:76 */
 function onForgive(x: GroupAgentsWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -244,13 +236,11 @@ function onForgive(x: GroupAgentsWork): void {
   }))
 }
 
-/** spec/cluster/models/recovery.mu:79 */
 function onStepBack(x: GroupAgentsWork): void {
   const { self } = x
   x.emit(Ask$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
 }
 
-/** spec/cluster/models/recovery.mu:66 */
 function end(x: GroupAgentsWork, job: Job, code: number): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
@@ -293,7 +283,7 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
   draft: (before, write) => produce<GroupAgentsState, Open<GroupAgentsState>>(before, write),
 }
 
-/** Agents that remember the hint of their last stop. (spec/cluster/models/recovery.mu:27) */
+/** Agents that remember the hint of their last stop. */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   hears: Run | BaseDies | BaseBreaks | Forgive | StepBack,
   emits: Ended | Settles | Ask,
@@ -302,7 +292,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   kind: 'machine',
   name: 'GroupAgents',
   module: 'cluster/models/recovery',
-  hash: 'a4ce9ddb6994c06ef95e642c2d7bc9f018ec2953da5071d49c7080098fb40987',
+  hash: $hashes['cluster/models/recovery.GroupAgents'],
   config: settingsOfGroupAgents.fields,
   phases: [],
   state: rulesOfGroupAgents.state,
@@ -357,13 +347,11 @@ function reactOfAnnouncements(name: string): Reaction<AnnouncementsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:89 */
 function onSettles(x: AnnouncementsWork, node: NodeId): void {
   const { state } = x
   state.owed = x.wrote(0, union(state.owed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/recovery.mu:90 */
 function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withinThreshold', notice !== null ? (notice.left ?? 0) >= 0 && (notice.left ?? 0) <= threshold : true)
@@ -374,7 +362,6 @@ function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: 
   }
 }
 
-/** spec/cluster/models/recovery.mu:102 */
 function onAnnounce(x: AnnouncementsWork, { word: msg }: Announce, node: NodeId): void {
   x.assert(6, 'changesNothing', msg.kind === 'Ran' ? msg.job.task !== taskSettle : true)
 }
@@ -404,12 +391,11 @@ const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
   draft: (before, write) => produce<AnnouncementsState, Open<AnnouncementsState>>(before, write),
 }
 
-/** spec/cluster/models/recovery.mu:84 */
 export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
   kind: 'monitor',
   name: 'Announcements',
   module: 'cluster/models/recovery',
-  hash: '27b27d2b378d60b238f979ea75352354539bf6e291b5cd5ac1fb095282a444fc',
+  hash: $hashes['cluster/models/recovery.Announcements'],
   config: settingsOfAnnouncements.fields,
   phases: [],
   state: rulesOfAnnouncements.state,

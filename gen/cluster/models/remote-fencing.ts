@@ -18,6 +18,7 @@ import {
 import type { SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Shoot, ShootShape, type Shot, ShotShape } from '../../cluster/fencer.ts'
+import { $hashes } from '../../hashes.ts'
 
 /** The fencing of a satellite that comes back too late. */
 
@@ -63,7 +64,6 @@ function react(name: string): Reaction<DeviceSuccessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-fencing.mu:15 */
 function onShoot(x: DeviceSuccessWork, { device, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, device === 'switch' && action === 'reboot')) {
@@ -71,7 +71,6 @@ function onShoot(x: DeviceSuccessWork, { device, action }: Shoot, node: NodeId):
   }
 }
 
-/** spec/cluster/models/remote-fencing.mu:18 */
 function onShot(x: DeviceSuccessWork, { done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   state.reported = x.wrote(2, state.reported || done2)
@@ -99,12 +98,11 @@ const rules: Rules<DeviceSuccessConfig, DeviceSuccessState> = {
   draft: (before, write) => produce<DeviceSuccessState, Open<DeviceSuccessState>>(before, write),
 }
 
-/** spec/cluster/models/remote-fencing.mu:10 */
 export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '25c6e6aea22e5a8ea519729bcceda2c7def6c0e8ad0ce212a8bc1ad128358312',
+  hash: $hashes['cluster/models/remote-fencing.DeviceSuccess'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -14,7 +14,6 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/remote-recovery.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/cluster/models/remote-recovery.mu:17 */
 export function groupedOnSatellite(): Cluster {
   let cluster: Cluster = alter(grouped(), { hosts: mapOf<NodeId, number>([[1, 0], [3, 1]]) })
   cluster = alter(cluster, {

@@ -48,6 +48,7 @@ import {
   PoweredOffShape,
 } from '../../cluster/properties.ts'
 import { type Prepare, PrepareShape, type Prepared, PreparedShape } from '../../cluster/remote-nodes.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Cib, Constraint, Location } from '../../policy/cib.ts'
 import { taskStart, taskStop } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
@@ -75,31 +76,25 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/remote-world.mu'
 const { int, itemAt, min, replaceAt, within } = partialOps(file)
 
-/** spec/cluster/models/remote-world.mu:53 */
 export type Knock = Rec & { readonly kind: 'Knock'; readonly ring: Ring }
 
-/** spec/cluster/models/remote-world.mu:54 */
 export type Opened = Rec & { readonly kind: 'Opened'; readonly ring: Ring }
 
-/** The satellite has started, or has seen its connection break. (spec/cluster/models/remote-world.mu:56) */
+/** The satellite has started, or has seen its connection break. */
 export type Listening = Rec & { readonly kind: 'Listening' }
 
-/** spec/cluster/models/remote-world.mu:57 */
 export type Closed = Rec & { readonly kind: 'Closed' }
 
-/** The satellite has accepted another parent. (spec/cluster/models/remote-world.mu:59) */
+/** The satellite has accepted another parent. */
 export type Replaced = Rec & { readonly kind: 'Replaced' }
 
 /**
  * Faults at the satellite. `Snap`: its connection breaks. `Isolate`: it also stays unreachable. `Reconnect`: it is reachable again.
- * (spec/cluster/models/remote-world.mu:62)
  */
 export type Snap = Rec & { readonly kind: 'Snap' }
 
-/** spec/cluster/models/remote-world.mu:63 */
 export type Isolate = Rec & { readonly kind: 'Isolate' }
 
-/** spec/cluster/models/remote-world.mu:64 */
 export type Reconnect = Rec & { readonly kind: 'Reconnect' }
 
 export const KnockShape: RecordShape = {
@@ -152,7 +147,7 @@ export const outpost: NodeId = 1
 
 export const seats: SortedMap<NodeId, number> = mapOf<NodeId, number>([[1, 0], [3, 1], [4, 2], [5, 3]])
 
-/** The satellite is `a`, and so the first choice for `web`. (spec/cluster/models/remote-world.mu:30) */
+/** The satellite is `a`, and so the first choice for `web`. */
 export function withSatellite(members: number): Cluster {
   let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '31:46')), true, List.of<number>())
   cib = alter(cib, {
@@ -171,7 +166,7 @@ export function withSatellite(members: number): Cluster {
   return Cluster$({ source: '', cib, hosts: keepPairs(seats, (n, h) => h <= members) })
 }
 
-/** `web` is banned from the satellite. (spec/cluster/models/remote-world.mu:37) */
+/** `web` is banned from the satellite. */
 export function besideSatellite(members: number): Cluster {
   let cluster: Cluster = withSatellite(members)
   const there = Attribute$({
@@ -243,13 +238,11 @@ function reactOfAdopter(name: string): Reaction<AdopterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:72 */
 function onRegular(x: AdopterWork, { ring }: Regular): void {
   const { state } = x
   state.formed = x.wrote(2, ring)
 }
 
-/** spec/cluster/models/remote-world.mu:73 */
 function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): void {
   const { self, state } = x
   state.chosen = x.wrote(3, quorate && self === min(members, '74:35'))
@@ -261,7 +254,6 @@ function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): v
   close(x)
 }
 
-/** spec/cluster/models/remote-world.mu:80 */
 function onOpened(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -273,7 +265,6 @@ function onOpened(x: AdopterWork): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:85 */
 function onListening(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -282,24 +273,20 @@ function onListening(x: AdopterWork): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:89 */
 function onReplaced(x: AdopterWork): void {
   close(x)
 }
 
-/** spec/cluster/models/remote-world.mu:90 */
 function onGone(x: AdopterWork, { peer }: Gone): void {
   if (x.asked(9, peer === outpost)) {
     close(x)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:97 */
 function onPrepare(x: AdopterWork, { satellite, tenure: session, directive, notice }: Prepare): void {
   x.emit(Prepared$({ kind: 'Prepared', satellite, tenure: session, directive, notice, call: '' }))
 }
 
-/** spec/cluster/models/remote-world.mu:93 */
 function close(x: AdopterWork): void {
   const { state } = x
   if (x.asked(0, state.open)) {
@@ -338,7 +325,6 @@ const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
   draft: (before, write) => produce<AdopterState, Open<AdopterState>>(before, write),
 }
 
-/** spec/cluster/models/remote-world.mu:66 */
 export const Adopter: Machine<AdopterConfig, AdopterState, {
   hears: Regular | QuorumChanged | Gone | Prepare,
   emits: Unlinked | Linked | Prepared,
@@ -347,7 +333,7 @@ export const Adopter: Machine<AdopterConfig, AdopterState, {
   kind: 'machine',
   name: 'Adopter',
   module: 'cluster/models/remote-world',
-  hash: '7b6f69f18541d8df0a0420b0ee9dc85b5e0a64959772265a9af6076ca4081573',
+  hash: $hashes['cluster/models/remote-world.Adopter'],
   config: settingsOfAdopter.fields,
   phases: [],
   state: rulesOfAdopter.state,
@@ -422,13 +408,11 @@ function reactOfOutpost(name: string): Reaction<OutpostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:117 */
 function onStart(x: OutpostWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/remote-world.mu:118 */
 function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   const { config, state } = x
   state.welcomed = x.wrote(4, true)
@@ -436,7 +420,6 @@ function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:123 */
 function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   const { config, state } = x
   // the satellite is unreachable, or has had a parent from a later ring
@@ -459,29 +442,24 @@ function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   x.emit(Attached$({ kind: 'Attached', parent: peer, bond: Place$({ ring, index: 0, part: null }) }))
 }
 
-/** spec/cluster/models/remote-world.mu:132 */
 function onClosed(x: OutpostWork, peer: NodeId): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:133 */
 function onGoneOfOutpost(x: OutpostWork, { peer }: Gone): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:139 */
 function onSnap(x: OutpostWork): void {
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:140 */
 function onIsolate(x: OutpostWork): void {
   const { state } = x
   state.isolated = x.wrote(9, true)
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:149 */
 function onReconnect(x: OutpostWork): void {
   const { config, state } = x
   if (!x.asked(10, state.isolated)) return x.refuse(10) // it is in reach
@@ -489,22 +467,18 @@ function onReconnect(x: OutpostWork): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:154 */
 function onKillDaemon(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:155 */
 function onKill(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:156 */
 function onReleased(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:134 */
 function detach(x: OutpostWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(0, state.parent === peer)) return // the peer is not the current parent
@@ -512,7 +486,6 @@ function detach(x: OutpostWork, peer: NodeId): void {
   x.emit(Detached$({ kind: 'Detached' }))
 }
 
-/** spec/cluster/models/remote-world.mu:144 */
 function snap(x: OutpostWork): void {
   const { self, state } = x
   if (!x.asked(2, state.parent !== null)) return // it has no connection
@@ -520,7 +493,6 @@ function snap(x: OutpostWork): void {
   detach(x, state.parent ?? self)
 }
 
-/** spec/cluster/models/remote-world.mu:157 */
 function end(x: OutpostWork): void {
   const { state } = x
   if (!x.asked(3, state.welcomed)) return // the input is for an earlier incarnation
@@ -566,7 +538,6 @@ const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
   draft: (before, write) => produce<OutpostState, Open<OutpostState>>(before, write),
 }
 
-/** spec/cluster/models/remote-world.mu:102 */
 export const Outpost: Machine<OutpostConfig, OutpostState, {
   hears: Gone | Snap | Isolate | Reconnect | Kill | Released,
   emits: Detached | Dark | Booted | Attached,
@@ -575,7 +546,7 @@ export const Outpost: Machine<OutpostConfig, OutpostState, {
   kind: 'machine',
   name: 'Outpost',
   module: 'cluster/models/remote-world',
-  hash: 'a473674002ee409af88d20108936a74450d5a019866c4ac9c9062a8f5e21994a',
+  hash: $hashes['cluster/models/remote-world.Outpost'],
   config: settingsOfOutpost.fields,
   phases: [],
   state: rulesOfOutpost.state,
@@ -641,7 +612,6 @@ function reactOfOnSatellite(name: string): Reaction<OnSatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:175 */
 function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === outpost)) return x.refuse(0) // it is a member
@@ -651,7 +621,6 @@ function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:180 */
 function onActivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
@@ -659,7 +628,6 @@ function onActivated(x: OnSatelliteWork, node: NodeId): void {
   state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '183:5'))
 }
 
-/** spec/cluster/models/remote-world.mu:185 */
 function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === outpost)) {
@@ -667,7 +635,6 @@ function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:188 */
 function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   if (x.asked(9, machine === outpost)) {
@@ -675,7 +642,6 @@ function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:191 */
 function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(11, target === outpost)) {
@@ -683,7 +649,6 @@ function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/remote-world.mu:194 */
 function onTwice(x: OnSatelliteWork, node: NodeId): void {
   x.assert(13, 'oneAtATime', false)
 }
@@ -725,13 +690,12 @@ const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
 
 /**
  * Records the starts and stops of the satellite's resource, and whether a fence device was called for the satellite.
- * (spec/cluster/models/remote-world.mu:168)
  */
 export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
   kind: 'monitor',
   name: 'OnSatellite',
   module: 'cluster/models/remote-world',
-  hash: '58168a7c0ceb6bd31a1fafdb798c1a716d8a6968c0578bee9ef3824729b1a9ac',
+  hash: $hashes['cluster/models/remote-world.OnSatellite'],
   config: settingsOfOnSatellite.fields,
   phases: [],
   state: rulesOfOnSatellite.state,

@@ -18,6 +18,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Announce, AnnounceShape, type Announced, AnnouncedShape, type CibWord } from '../../cluster/messages.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
@@ -25,12 +26,10 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 
 const file = 'spec/cluster/models/ring-refinement.mu'
 
-/** spec/cluster/models/ring-refinement.mu:13 */
 export type Utter = Rec & { readonly kind: 'Utter' }
 
 /**
  * A ring as the controller sees it: its members, its quorum, and the senders of the messages delivered on it, in order.
- * (spec/cluster/models/ring-refinement.mu:16)
  */
 export type Seen = Rec & {
   readonly members: SortedSet<NodeId>
@@ -38,7 +37,6 @@ export type Seen = Rec & {
   readonly heard: List<NodeId>
 }
 
-/** spec/cluster/models/ring-refinement.mu:18 */
 export type Observed = Rec & {
   readonly latest: Seen
   readonly syncing: boolean
@@ -138,7 +136,6 @@ function react(name: string): Reaction<OnlookerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ring-refinement.mu:37 */
 function onUtter(x: OnlookerWork): void {
   const { state } = x
   // each node sends one message, on a synchronised ring of both
@@ -147,7 +144,6 @@ function onUtter(x: OnlookerWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.ring }) }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:43 */
 function onRegular(x: OnlookerWork, { members }: Regular): void {
   const { state } = x
   state.syncing = x.wrote(5, true)
@@ -155,13 +151,11 @@ function onRegular(x: OnlookerWork, { members }: Regular): void {
   state.latest = x.wrote(7, alter(state.latest, { members, heard: List.of<NodeId>() }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:48 */
 function onQuorumChanged(x: OnlookerWork, { quorate }: QuorumChanged): void {
   const { state } = x
   see(x, alter(state.latest, { quorate }))
 }
 
-/** spec/cluster/models/ring-refinement.mu:49 */
 function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   if (x.asked(8, same(msg, GoesOn$({ kind: 'GoesOn', ring: state.ring })) && !state.syncing)) {
@@ -171,7 +165,6 @@ function onAnnounced(x: OnlookerWork, { word: msg, from: from2 }: Announced): vo
   }
 }
 
-/** spec/cluster/models/ring-refinement.mu:56 */
 function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   state.ring = x.wrote(10, done2)
@@ -179,7 +172,6 @@ function onSyncDone(x: OnlookerWork, { ring: done2 }: SyncDone): void {
   see(x, state.latest)
 }
 
-/** spec/cluster/models/ring-refinement.mu:61 */
 function see(x: OnlookerWork, now: Seen): void {
   const { state } = x
   state.latest = x.wrote(0, now)
@@ -188,7 +180,7 @@ function see(x: OnlookerWork, now: Seen): void {
   }
 }
 
-/** Everything that the controller can observe of the ring. (spec/cluster/models/ring-refinement.mu:36) */
+/** Everything that the controller can observe of the ring. */
 function observed({ state }: OnlookerReading): Observed {
   return Observed$({ latest: state.latest, syncing: state.syncing, carried: state.carried, repeated: state.repeated })
 }
@@ -229,10 +221,7 @@ const rules: Rules<OnlookerConfig, OnlookerState> = {
   draft: (before, write) => produce<OnlookerState, Open<OnlookerState>>(before, write),
 }
 
-/**
- * Stands in for the controller, above the abstract or the real ring.
- * (spec/cluster/models/ring-refinement.mu:21)
- */
+/** Stands in for the controller, above the abstract or the real ring. */
 export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   hears: Utter | Regular | QuorumChanged | Announced | SyncDone,
   emits: Announce,
@@ -241,7 +230,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '9852f770f593c382701294dc56c422a0d1b9a554949da86192e953b006512f94',
+  hash: $hashes['cluster/models/ring-refinement.Onlooker'],
   config: settings.fields,
   phases: [],
   state: rules.state,

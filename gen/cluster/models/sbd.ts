@@ -19,6 +19,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type SbdAnnouncement, agreedSbdNodes, mayCallSbd, sbdNodesAfter } from '../../cluster/sbd-fencing.ts'
+import { $hashes } from '../../hashes.ts'
 
 /**
  * The timing of fencing by a message on sbd's disk. One node holds the target's sbd, its watchdog and the fencer's wait, so all share a clock.
@@ -34,22 +35,18 @@ import { type SbdAnnouncement, agreedSbdNodes, mayCallSbd, sbdNodesAfter } from 
 const file = 'spec/cluster/models/sbd.mu'
 const { valueAt } = partialOps(file)
 
-/**
- * Faults at the target: its sbd hangs or is killed, or its reads of the disk fail from now on.
- * (spec/cluster/models/sbd.mu:13)
- */
+/** Faults at the target: its sbd hangs or is killed, or its reads of the disk fail from now on. */
 export type SbdHangs = Rec & { readonly kind: 'SbdHangs' }
 
-/** spec/cluster/models/sbd.mu:14 */
 export type DiskLost = Rec & { readonly kind: 'DiskLost' }
 
-/** The fencer writes the message. (spec/cluster/models/sbd.mu:16) */
+/** The fencer writes the message. */
 export type WriteMessage = Rec & { readonly kind: 'WriteMessage' }
 
-/** A ring forms of all nodes but this one. (spec/cluster/models/sbd.mu:91) */
+/** A ring forms of all nodes but this one. */
 export type FormRingWithout = Rec & { readonly kind: 'FormRingWithout'; readonly absent: NodeId }
 
-/** The operator stops or starts the sbd of a node. (spec/cluster/models/sbd.mu:93) */
+/** The operator stops or starts the sbd of a node. */
 export type ToggleSbd = Rec & { readonly kind: 'ToggleSbd'; readonly node: NodeId }
 
 export const SbdHangsShape: RecordShape = { kind: 'record', name: 'SbdHangs', tag: true, fields: [] }
@@ -141,7 +138,6 @@ function reactOfSbdTarget(name: string): Reaction<SbdTargetWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/sbd.mu:36 */
 function onStart(x: SbdTargetWork): void {
   const { config } = x
   if (!x.asked(0, config.runs)) return x.refuse(0) // the machine runs no sbd
@@ -150,7 +146,6 @@ function onStart(x: SbdTargetWork): void {
   x.arm(bite, config.watchdog)
 }
 
-/** spec/cluster/models/sbd.mu:42 */
 function onNextRead(x: SbdTargetWork): void {
   const { config, state } = x
   if (!x.asked(1, !state.isReset)) return x.refuse(1) // the machine is down
@@ -166,31 +161,26 @@ function onNextRead(x: SbdTargetWork): void {
   x.arm(nextRead, 1000)
 }
 
-/** spec/cluster/models/sbd.mu:50 */
 function onBite(x: SbdTargetWork): void {
   const { state } = x
   state.isReset = x.wrote(6, true)
 }
 
-/** spec/cluster/models/sbd.mu:51 */
 function onSbdHangs(x: SbdTargetWork): void {
   x.cancel(nextRead)
 }
 
-/** spec/cluster/models/sbd.mu:52 */
 function onDiskLost(x: SbdTargetWork): void {
   const { state } = x
   state.hasDisk = x.wrote(7, false)
 }
 
-/** spec/cluster/models/sbd.mu:54 */
 function onWriteMessage(x: SbdTargetWork): void {
   const { config, state } = x
   state.hasMessage = x.wrote(8, true)
   x.arm(fencerWaits, config.msgwait)
 }
 
-/** spec/cluster/models/sbd.mu:58 */
 function onFencerWaits(x: SbdTargetWork): void {
   const { state } = x
   state.countsAsFenced = x.wrote(9, true)
@@ -235,7 +225,6 @@ const rulesOfSbdTarget: Rules<SbdTargetConfig, SbdTargetState> = {
   draft: (before, write) => produce<SbdTargetState, Open<SbdTargetState>>(before, write),
 }
 
-/** spec/cluster/models/sbd.mu:18 */
 export const SbdTarget: Machine<SbdTargetConfig, SbdTargetState, {
   hears: SbdHangs | DiskLost | WriteMessage,
   emits: never,
@@ -244,7 +233,7 @@ export const SbdTarget: Machine<SbdTargetConfig, SbdTargetState, {
   kind: 'machine',
   name: 'SbdTarget',
   module: 'cluster/models/sbd',
-  hash: 'fc2cf75deaeeef9343868a485ae411e7cd5f28090758098698739b82082d348c',
+  hash: $hashes['cluster/models/sbd.SbdTarget'],
   config: settingsOfSbdTarget.fields,
   phases: [],
   state: rulesOfSbdTarget.state,
@@ -317,14 +306,12 @@ function reactOfSbdAnnouncements(name: string): Reaction<SbdAnnouncementsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/sbd.mu:108 */
 function onFormRingWithout(x: SbdAnnouncementsWork, { absent }: FormRingWithout): void {
   const { state } = x
   state.members = x.wrote(2, without(keysOf(state.known), setOf<NodeId>([absent])))
   announce(x)
 }
 
-/** spec/cluster/models/sbd.mu:112 */
 function onToggleSbd(x: SbdAnnouncementsWork, { node }: ToggleSbd): void {
   const { config, state } = x
   // no majority would hear of the stop
@@ -338,7 +325,6 @@ function onToggleSbd(x: SbdAnnouncementsWork, { node }: ToggleSbd): void {
   announce(x)
 }
 
-/** spec/cluster/models/sbd.mu:117 */
 function announce(x: SbdAnnouncementsWork): void {
   const { state } = x
   for (const n of state.members.items) {
@@ -410,10 +396,7 @@ const rulesOfSbdAnnouncements: Rules<SbdAnnouncementsConfig, SbdAnnouncementsSta
   draft: (before, write) => produce<SbdAnnouncementsState, Open<SbdAnnouncementsState>>(before, write),
 }
 
-/**
- * The announcements of three nodes, kept by one machine. The members of a ring hear each other at once.
- * (spec/cluster/models/sbd.mu:96)
- */
+/** The announcements of three nodes, kept by one machine. The members of a ring hear each other at once. */
 export const SbdAnnouncements: Machine<SbdAnnouncementsConfig, SbdAnnouncementsState, {
   hears: FormRingWithout | ToggleSbd,
   emits: never,
@@ -422,7 +405,7 @@ export const SbdAnnouncements: Machine<SbdAnnouncementsConfig, SbdAnnouncementsS
   kind: 'machine',
   name: 'SbdAnnouncements',
   module: 'cluster/models/sbd',
-  hash: '130ed922c96e26d4db6ea7b3a66c9e5a300b138e981db1994db05f7ab2840747',
+  hash: $hashes['cluster/models/sbd.SbdAnnouncements'],
   config: settingsOfSbdAnnouncements.fields,
   phases: [],
   state: rulesOfSbdAnnouncements.state,

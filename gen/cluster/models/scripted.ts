@@ -28,16 +28,14 @@ import {
 } from '../../cluster/messages.ts'
 import { type Carry, CarryShape } from '../../cluster/models/abstract-ring.ts'
 import { answersStopped, ticketOrder } from '../../cluster/ticket-requests.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Ring } from '../../totem/types.ts'
 
 /** Single machines for scenarios that play their host and the other members. Node 1 is the one under test. */
 
 const file = 'spec/cluster/models/scripted.mu'
 
-/**
- * A ticket member's request, and what the node's control socket makes of it.
- * (spec/cluster/models/scripted.mu:87)
- */
+/** A ticket member's request, and what the node's control socket makes of it. */
 export type TicketWritten = Rec & {
   readonly kind: 'TicketWritten'
   readonly granted: boolean
@@ -45,7 +43,6 @@ export type TicketWritten = Rec & {
   readonly validFor: number | null
 }
 
-/** spec/cluster/models/scripted.mu:88 */
 export type TicketOrdered = Rec & {
   readonly kind: 'TicketOrdered'
   readonly order: Order
@@ -114,19 +111,16 @@ function reactOfLoopback(name: string): Reaction<LoopbackWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/scripted.mu:29 */
 function onAnnounce(x: LoopbackWork, { word: msg }: Announce): void {
   const { self } = x
   x.send(Carry$({ kind: 'Carry', word: msg }), self)
 }
 
-/** spec/cluster/models/scripted.mu:30 */
 function onCarry(x: LoopbackWork, { word: msg }: Carry): void {
   const { self } = x
   x.emit(Announced$({ kind: 'Announced', word: msg, from: self }))
 }
 
-/** spec/cluster/models/scripted.mu:31 */
 function onDateEvent(x: LoopbackWork, { event }: DateEvent): void {
   x.emit(EventDated$({ kind: 'EventDated', event }))
 }
@@ -146,7 +140,7 @@ const rulesOfLoopback: Rules<LoopbackConfig, LoopbackState> = {
   draft: (before, write) => produce<LoopbackState, Open<LoopbackState>>(before, write),
 }
 
-/** Delivers a node's own multicasts a millisecond later. (spec/cluster/models/scripted.mu:28) */
+/** Delivers a node's own multicasts a millisecond later. */
 export const Loopback: Machine<LoopbackConfig, LoopbackState, {
   hears: Announce | DateEvent,
   emits: Announced | EventDated,
@@ -155,7 +149,7 @@ export const Loopback: Machine<LoopbackConfig, LoopbackState, {
   kind: 'machine',
   name: 'Loopback',
   module: 'cluster/models/scripted',
-  hash: 'de0177b8c8bd9f9f063a4d2e3151b750f9b403ce1c84354081dc0236ae2a12b9',
+  hash: $hashes['cluster/models/scripted.Loopback'],
   config: settingsOfLoopback.fields,
   phases: [],
   state: rulesOfLoopback.state,
@@ -204,7 +198,6 @@ function reactOfTicketSocket(name: string): Reaction<TicketSocketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/scripted.mu:91 */
 function onTicketWritten(x: TicketSocketWork, { granted, standby, validFor }: TicketWritten): void {
   const order = ticketOrder('shop', granted, standby, validFor)
   x.emit(TicketOrdered$({ kind: 'TicketOrdered', order, stopped: answersStopped(order, true) }))
@@ -225,7 +218,6 @@ const rulesOfTicketSocket: Rules<TicketSocketConfig, TicketSocketState> = {
   draft: (before, write) => produce<TicketSocketState, Open<TicketSocketState>>(before, write),
 }
 
-/** spec/cluster/models/scripted.mu:90 */
 export const TicketSocket: Machine<TicketSocketConfig, TicketSocketState, {
   hears: TicketWritten,
   emits: TicketOrdered,
@@ -234,7 +226,7 @@ export const TicketSocket: Machine<TicketSocketConfig, TicketSocketState, {
   kind: 'machine',
   name: 'TicketSocket',
   module: 'cluster/models/scripted',
-  hash: '0168927985c6c9efdb33c08b3ffa22e859fedd212e6da054a83581d0f710b4e4',
+  hash: $hashes['cluster/models/scripted.TicketSocket'],
   config: settingsOfTicketSocket.fields,
   phases: [],
   state: rulesOfTicketSocket.state,

@@ -40,6 +40,7 @@ import {
 import { promotable, set, sized, value } from '../../cluster/models/cibs.ts'
 import { labelIn } from '../../cluster/models/world.ts'
 import { type Ending, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Constraint, Location, Operation, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
 import {
   exitError,
@@ -79,7 +80,6 @@ const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/settling.mu:85 */
 export function startOrder(first2: number, next: number): Order {
   return Order$({
     name: 'order',
@@ -96,7 +96,6 @@ export function startOrder(first2: number, next: number): Order {
 /**
  * `web` starts after an interleaved clone, which starts after a clone with a single instance. The second instance of the former can never
  * start, so the scheduler restarts `web` in every transition. The resource `shop` needs a ticket.
- * (spec/cluster/models/settling.mu:99)
  */
 export function behindUnrunnableInstance(): Cluster {
   const given2 = sized(2)
@@ -122,7 +121,6 @@ export function behindUnrunnableInstance(): Cluster {
   })
 }
 
-/** spec/cluster/models/settling.mu:142 */
 export function withOtherAgent(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -138,7 +136,7 @@ export function withOtherAgent(given2: Cluster): Cluster {
   return given3
 }
 
-/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:166) */
+/** `address` may run only where the attribute `up` is set. */
 export function needingAttribute(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -162,10 +160,7 @@ export function needingAttribute(given2: Cluster): Cluster {
   return given3
 }
 
-/**
- * A promotable clone without monitors, whose first node has the highest promotion score.
- * (spec/cluster/models/settling.mu:226)
- */
+/** A promotable clone without monitors, whose first node has the highest promotion score. */
 export function favouringFirst(count: number): Cluster {
   let cluster: Cluster = promotable(sized(count), false)
   cluster = alter(cluster, {
@@ -264,13 +259,11 @@ function react(name: string): Reaction<PromptAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/settling.mu:45 */
 function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(0, labelIn(cluster))
 }
 
-/** spec/cluster/models/settling.mu:46 */
 function onRun(x: PromptAgentsWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(1, job.task === taskStart)) {
@@ -307,12 +300,10 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/settling.mu:65 */
 function onAttributeUpdated(x: PromptAgentsWork): void {
   x.arm(exits, 1000)
 }
 
-/** spec/cluster/models/settling.mu:66 */
 function onExits(x: PromptAgentsWork): void {
   const { state } = x
   if (!x.asked(14, state.writing !== null)) return x.refuse(14) // no agent waits
@@ -323,7 +314,6 @@ function onExits(x: PromptAgentsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/settling.mu:77 */
 function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): void {
   const { state } = x
   x.emit(ParametersCompared$({
@@ -333,7 +323,6 @@ function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/settling.mu:71 */
 function end(x: PromptAgentsWork, job: Job): void {
   const { config, self, state } = x
   const fails = job.task === taskPromote && has(config.faulty, self) && state.promotions <= config.failedPromotions
@@ -394,7 +383,6 @@ const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
 /**
  * Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
  * Only the first `failedPromotions` promotions on the `faulty` nodes fail.
- * (spec/cluster/models/settling.mu:25)
  */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   hears: Reconfigured | Run | AttributeUpdated | CompareParameters,
@@ -404,7 +392,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '054a2b32e8b6e9583bdfdafa4e728452980361a973a8e5a1cff993aebcdb9e1f',
+  hash: $hashes['cluster/models/settling.PromptAgents'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -41,6 +41,7 @@ import {
   StoredCheckedShape,
 } from '../../cluster/replication/storage.ts'
 import { type CommitState, CommitStateShape } from '../../cluster/revisions.ts'
+import { $hashes } from '../../hashes.ts'
 import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '../../totem/saves.ts'
 
 /**
@@ -50,7 +51,6 @@ import { type AwaitSave, AwaitSaveShape, type SaveEnded, SaveEndedShape } from '
 const file = 'spec/cluster/models/slow-disk.mu'
 const { itemAt } = partialOps(file)
 
-/** spec/cluster/models/slow-disk.mu:11 */
 export type EndSave = Rec & { readonly kind: 'EndSave'; readonly succeeds: boolean }
 
 export const EndSaveShape: RecordShape = {
@@ -119,7 +119,6 @@ function react(name: string): Reaction<LateDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/slow-disk.mu:28 */
 function onStart(x: LateDiskWork): void {
   const { state } = x
   state.newCib = x.wrote(5, state.savedCib)
@@ -131,19 +130,16 @@ function onStart(x: LateDiskWork): void {
   } else {}
 }
 
-/** spec/cluster/models/slow-disk.mu:34 */
 function onSaveCib(x: LateDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.newCib = x.wrote(7, stored)
 }
 
-/** spec/cluster/models/slow-disk.mu:35 */
 function onSaveCommitState(x: LateDiskWork, { commit }: SaveCommitState): void {
   const { state } = x
   state.newCommit = x.wrote(8, commit)
 }
 
-/** spec/cluster/models/slow-disk.mu:36 */
 function onAwaitSave(x: LateDiskWork, question: AwaitSave): void {
   const { state } = x
   state.awaited = x.wrote(9, append(state.awaited, question))
@@ -161,13 +157,11 @@ function onAwaitSave(x: LateDiskWork, question: AwaitSave): void {
   }
 }
 
-/** spec/cluster/models/slow-disk.mu:41 */
 function onCheckStored(x: LateDiskWork, { request }: CheckStored): void {
   const { state } = x
   state.checks = x.wrote(11, append(state.checks, request))
 }
 
-/** spec/cluster/models/slow-disk.mu:42 */
 function onEndSave(x: LateDiskWork, { succeeds }: EndSave): void {
   const { state } = x
   // nothing waits for a save
@@ -175,7 +169,6 @@ function onEndSave(x: LateDiskWork, { succeeds }: EndSave): void {
   endSave(x, succeeds)
 }
 
-/** spec/cluster/models/slow-disk.mu:46 */
 function endSave(x: LateDiskWork, succeeds: boolean): void {
   const { state } = x
   if (x.asked(0, succeeds)) {
@@ -192,14 +185,12 @@ function endSave(x: LateDiskWork, succeeds: boolean): void {
   state.checks = x.wrote(4, List.of<RequestKey>())
 }
 
-/** spec/cluster/models/slow-disk.mu:25 */
 function savedEpoch({ state }: LateDiskReading): number {
   const it = state.savedCib
   if (it !== null) return itemAt(it.current.lineage, 0, '25:55').epoch
   return 0
 }
 
-/** spec/cluster/models/slow-disk.mu:26 */
 function savedCommitted({ state }: LateDiskReading): number {
   const it = state.savedCommit
   if (it !== null) return it.committed.epoch
@@ -242,7 +233,7 @@ const rules: Rules<LateDiskConfig, LateDiskState> = {
   draft: (before, write) => produce<LateDiskState, Open<LateDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore` and the runtime's saves. (spec/cluster/models/slow-disk.mu:14) */
+/** Stands in for `CibStore` and the runtime's saves. */
 export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   hears: SaveCib | SaveCommitState | AwaitSave | CheckStored | EndSave,
   emits: SaveEnded | StoredChecked | CibLoaded | CommitStateLoaded,
@@ -251,7 +242,7 @@ export const LateDisk: Machine<LateDiskConfig, LateDiskState, {
   kind: 'machine',
   name: 'LateDisk',
   module: 'cluster/models/slow-disk',
-  hash: '4cd1fe376799add13fd8749504d8dfec58b1915e815298498894f934c0d9e0ef',
+  hash: $hashes['cluster/models/slow-disk.LateDisk'],
   config: settings.fields,
   phases: [],
   state: rules.state,

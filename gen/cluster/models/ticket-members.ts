@@ -18,18 +18,17 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Ask, AskShape, type Obey, ObeyShape, type Order } from '../../cluster/messages.ts'
+import { $hashes } from '../../hashes.ts'
 
 /** What a site knows of its ticket member, and tickets that an operator handles without one. */
 
 const file = 'spec/cluster/models/ticket-members.mu'
 
-/** An operator's commands. (spec/cluster/models/ticket-members.mu:13) */
+/** An operator's commands. */
 export type GiveTicket = Rec & { readonly kind: 'GiveTicket' }
 
-/** spec/cluster/models/ticket-members.mu:14 */
 export type TakeTicket = Rec & { readonly kind: 'TakeTicket' }
 
-/** spec/cluster/models/ticket-members.mu:15 */
 export type ActivateTicket = Rec & { readonly kind: 'ActivateTicket' }
 
 export const GiveTicketShape: RecordShape = { kind: 'record', name: 'GiveTicket', tag: true, fields: [] }
@@ -81,7 +80,6 @@ function react(name: string): Reaction<TicketOperatorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ticket-members.mu:22 */
 function onGiveTicket(x: TicketOperatorWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -90,7 +88,6 @@ function onGiveTicket(x: TicketOperatorWork): void {
   }))
 }
 
-/** spec/cluster/models/ticket-members.mu:23 */
 function onTakeTicket(x: TicketOperatorWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -99,7 +96,6 @@ function onTakeTicket(x: TicketOperatorWork): void {
   }))
 }
 
-/** spec/cluster/models/ticket-members.mu:24 */
 function onActivateTicket(x: TicketOperatorWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -108,7 +104,6 @@ function onActivateTicket(x: TicketOperatorWork): void {
   }))
 }
 
-/** spec/cluster/models/ticket-members.mu:25 */
 function onObey(x: TicketOperatorWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -145,7 +140,6 @@ const rules: Rules<TicketOperatorConfig, TicketOperatorState> = {
   draft: (before, write) => produce<TicketOperatorState, Open<TicketOperatorState>>(before, write),
 }
 
-/** spec/cluster/models/ticket-members.mu:17 */
 export const TicketOperator: Machine<TicketOperatorConfig, TicketOperatorState, {
   hears: GiveTicket | TakeTicket | ActivateTicket | Obey,
   emits: Ask,
@@ -154,7 +148,7 @@ export const TicketOperator: Machine<TicketOperatorConfig, TicketOperatorState, 
   kind: 'machine',
   name: 'TicketOperator',
   module: 'cluster/models/ticket-members',
-  hash: '1bd132b44c33c57b911c3949ea418403495fbdd246191055e8db5237db8831c4',
+  hash: $hashes['cluster/models/ticket-members.TicketOperator'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -40,6 +40,7 @@ import {
 } from '../../cluster/messages.ts'
 import { set, sized, value, withOption } from '../../cluster/models/cibs.ts'
 import { failed } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Calendar, Constraint, Location } from '../../policy/cib.ts'
 import { type DateExpression, type Instant, type LocalTime, holdsAt } from '../../policy/dates.ts'
 import { unknown_ } from '../../policy/state.ts'
@@ -52,16 +53,16 @@ import type { Rule, Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/time.mu'
 const { int } = partialOps(file)
 
-/** Ten seconds pass on the clock of one node. (spec/cluster/models/time.mu:26) */
+/** Ten seconds pass on the clock of one node. */
 export type Elapse = Rec & { readonly kind: 'Elapse' }
 
-/** The clock of one node is set a day ahead, or is corrected. (spec/cluster/models/time.mu:28) */
+/** The clock of one node is set a day ahead, or is corrected. */
 export type StepClock = Rec & { readonly kind: 'StepClock' }
 
-/** The runtime's periodic tick. (spec/cluster/models/time.mu:30) */
+/** The runtime's periodic tick. */
 export type Tick = Rec & { readonly kind: 'Tick' }
 
-/** An operator refreshes `web` on node 1. (spec/cluster/models/time.mu:32) */
+/** An operator refreshes `web` on node 1. */
 export type RefreshFirst = Rec & { readonly kind: 'RefreshFirst' }
 
 export const ElapseShape: RecordShape = { kind: 'record', name: 'Elapse', tag: true, fields: [] }
@@ -94,10 +95,7 @@ export const lifetime: DateExpression = Period$({
   until: Instant$({ seconds: 1005, local: false }),
 })
 
-/**
- * `web` is banned from the first node during `lifetime`, and runs there otherwise.
- * (spec/cluster/models/time.mu:69)
- */
+/** `web` is banned from the first node during `lifetime`, and runs there otherwise. */
 export function bannedForAWhile(given2: Cluster): Cluster {
   let given3: Cluster = given2
   const onFirst = Attribute$({
@@ -139,7 +137,6 @@ export function bannedForAWhile(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/time.mu:158 */
 export function locking(count: number, limitMs: number): Cluster {
   let cluster: Cluster = withOption(sized(count), 'shutdown-lock', true)
   cluster = alter(cluster, {
@@ -201,7 +198,6 @@ function reactOfWallClock(name: string): Reaction<WallClockWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:45 */
 function onStart(x: WallClockWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
@@ -210,29 +206,24 @@ function onStart(x: WallClockWork): void {
   state.started = x.wrote(2, true)
 }
 
-/** spec/cluster/models/time.mu:49 */
 function onElapse(x: WallClockWork): void {
   const { state } = x
   state.elapsed = x.wrote(3, int(state.elapsed + 10, '49:26'))
 }
 
-/** spec/cluster/models/time.mu:50 */
 function onStepClock(x: WallClockWork): void {
   const { state } = x
   state.isAhead = x.wrote(4, !state.isAhead)
 }
 
-/** spec/cluster/models/time.mu:51 */
 function onTick(x: WallClockWork): void {
   x.emit(Clock$({ kind: 'Clock', now: shown(x) }))
 }
 
-/** spec/cluster/models/time.mu:52 */
 function onReadClock(x: WallClockWork): void {
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: shown(x), offset: 0 }) }))
 }
 
-/** spec/cluster/models/time.mu:53 */
 function onRefreshFirst(x: WallClockWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -244,7 +235,6 @@ function onRefreshFirst(x: WallClockWork): void {
   }))
 }
 
-/** spec/cluster/models/time.mu:44 */
 function shown({ state }: WallClockReading): number {
   return int(int(1000 + state.elapsed, '44:21') + (state.isAhead ? 86400 : 0), '44:21')
 }
@@ -278,7 +268,6 @@ const rulesOfWallClock: Rules<WallClockConfig, WallClockState> = {
   draft: (before, write) => produce<WallClockState, Open<WallClockState>>(before, write),
 }
 
-/** spec/cluster/models/time.mu:34 */
 export const WallClock: Machine<WallClockConfig, WallClockState, {
   hears: Elapse | StepClock | Tick | ReadClock | RefreshFirst,
   emits: Clock | ClockRead | Ask,
@@ -287,7 +276,7 @@ export const WallClock: Machine<WallClockConfig, WallClockState, {
   kind: 'machine',
   name: 'WallClock',
   module: 'cluster/models/time',
-  hash: '03d5e655ce6f27bf1a8b70dabc93f6fea35b70d9982f4f103c829e747104ab98',
+  hash: $hashes['cluster/models/time.WallClock'],
   config: settingsOfWallClock.fields,
   phases: [],
   state: rulesOfWallClock.state,
@@ -341,7 +330,6 @@ function reactOfRuleTimes(name: string): Reaction<RuleTimesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:94 */
 function onPlanned(x: RuleTimesWork, { cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, calendarOf(cluster.cib) !== null)) return x.refuse(0) // the CIB has no date rules
@@ -355,7 +343,6 @@ function onPlanned(x: RuleTimesWork, { cluster }: Planned, node: NodeId): void {
   } else {}
 }
 
-/** spec/cluster/models/time.mu:100 */
 function onCrash(x: RuleTimesWork, node: NodeId): void {
   const { state } = x
   state.past = x.wrote(5, without(state.past, setOf<NodeId>([node])))
@@ -385,12 +372,12 @@ const rulesOfRuleTimes: Rules<RuleTimesConfig, RuleTimesState> = {
   draft: (before, write) => produce<RuleTimesState, Open<RuleTimesState>>(before, write),
 }
 
-/** Watches the time as of which transitions are computed. (spec/cluster/models/time.mu:89) */
+/** Watches the time as of which transitions are computed. */
 export const RuleTimes: Machine<RuleTimesConfig, RuleTimesState> = {
   kind: 'monitor',
   name: 'RuleTimes',
   module: 'cluster/models/time',
-  hash: '2a8ba8494f9cdb81a80d5de747267a1e997d7230de7a315b333f628d8a77c955',
+  hash: $hashes['cluster/models/time.RuleTimes'],
   config: settingsOfRuleTimes.fields,
   phases: [],
   state: rulesOfRuleTimes.state,
@@ -444,13 +431,11 @@ function reactOfRepeatedFailures(name: string): Reaction<RepeatedFailuresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:259 */
 function onClock(x: RepeatedFailuresWork, node: NodeId): void {
   const { state } = x
   state.allowed = x.wrote(0, int(state.allowed + 2, '259:33'))
 }
 
-/** spec/cluster/models/time.mu:260 */
 function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, msg.kind === 'Ran')) return x.refuse(1) // it reports no failure
@@ -462,7 +447,6 @@ function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: Node
   } else {}
 }
 
-/** spec/cluster/models/time.mu:265 */
 function onRun(x: RepeatedFailuresWork, node: NodeId): void {
   const { state } = x
   x.assert(5, 'awaitsFencing', node !== 1 || state.allowed > 0)
@@ -492,15 +476,12 @@ const rulesOfRepeatedFailures: Rules<RepeatedFailuresConfig, RepeatedFailuresSta
   draft: (before, write) => produce<RepeatedFailuresState, Open<RepeatedFailuresState>>(before, write),
 }
 
-/**
- * A monitor and a stop may fail. Node 1 then acts again only if a periodic tick has let their failures expire.
- * (spec/cluster/models/time.mu:255)
- */
+/** A monitor and a stop may fail. Node 1 then acts again only if a periodic tick has let their failures expire. */
 export const RepeatedFailures: Machine<RepeatedFailuresConfig, RepeatedFailuresState> = {
   kind: 'monitor',
   name: 'RepeatedFailures',
   module: 'cluster/models/time',
-  hash: '72c4a083d7a657d1fef732e84092aaf1e3251d60a5f62a0831eed1c213b7bcc5',
+  hash: $hashes['cluster/models/time.RepeatedFailures'],
   config: settingsOfRepeatedFailures.fields,
   phases: [],
   state: rulesOfRepeatedFailures.state,

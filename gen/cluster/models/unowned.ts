@@ -20,6 +20,7 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Cluster, type Ended, EndedShape, type Run, RunShape } from '../../cluster/messages.ts'
 import { ticketed } from '../../cluster/models/cibs.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Cib, Constraint, Ticket } from '../../policy/cib.ts'
 import { exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
 import { unknown_ } from '../../policy/state.ts'
@@ -35,12 +36,10 @@ const takes$ = maker<Takes>('kind', 'job')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/unowned.mu:19 */
 export function withReplica(given2: Cluster): Cluster {
   return withOpposite(given2, 'replica')
 }
 
-/** spec/cluster/models/unowned.mu:20 */
 export function withOpposite(given2: Cluster, name2: string): Cluster {
   let cib: Cib = ticketed(given2, 'stop').cib
   const replica = Ticket$({ ticket: 'shop', resource: size(cib.resources), role: unknown_, loss: '' })
@@ -91,7 +90,6 @@ function react(name: string): Reaction<TwoAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/unowned.mu:39 */
 function onRun(x: TwoAgentsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(2, job.task === taskStart)) {
@@ -104,12 +102,10 @@ function onRun(x: TwoAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/unowned.mu:43 */
 function onTakes(x: TwoAgentsWork, { job }: Takes): void {
   finish(x, job)
 }
 
-/** spec/cluster/models/unowned.mu:44 */
 function finish(x: TwoAgentsWork, job: Job): void {
   const { config, state } = x
   if (x.asked(0, job.task === taskStop)) {
@@ -149,15 +145,12 @@ const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
   draft: (before, write) => produce<TwoAgentsState, Open<TwoAgentsState>>(before, write),
 }
 
-/**
- * A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
- * (spec/cluster/models/unowned.mu:29)
- */
+/** A resource counts as running from the call of its start to the end of its stop, and outlives the daemon. */
 export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, emits: Ended, messages: never }> = {
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '1f0e0b3d5742054e3fa9d33cd8fed6f6353f0d499272d0fed45fc19445c0d328',
+  hash: $hashes['cluster/models/unowned.TwoAgents'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -67,6 +67,7 @@ import {
   type WatchdogArmed,
   WatchdogArmedShape,
 } from '../../cluster/watchdog.ts'
+import { $hashes } from '../../hashes.ts'
 import type { ResourceEntry } from '../../policy/cib.ts'
 import type { Value } from '../../policy/values.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
@@ -79,41 +80,31 @@ import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDo
 const file = 'spec/cluster/models/watchdog.mu'
 const { div, int, max, min } = partialOps(file)
 
-/** spec/cluster/models/watchdog.mu:12 */
 export type NewView = Rec & { readonly kind: 'NewView'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/watchdog.mu:13 */
 export type CastWord = Rec & { readonly kind: 'CastWord'; readonly payload: CibWord }
 
-/** spec/cluster/models/watchdog.mu:14 */
 export type GotWord = Rec & { readonly kind: 'GotWord'; readonly payload: CibWord; readonly from: NodeId }
 
 /**
  * Faults. `Deafen`: a node misses all later membership changes, and receives only its own messages. `Stall`: the daemon of node 1
  * stalls before its next write. `Proceed`: it continues. `DaemonDies`: it dies. `ForeignFeed`: another program feeds the device.
- * (spec/cluster/models/watchdog.mu:18)
  */
 export type Deafen = Rec & { readonly kind: 'Deafen' }
 
-/** spec/cluster/models/watchdog.mu:19 */
 export type Stall = Rec & { readonly kind: 'Stall' }
 
-/** spec/cluster/models/watchdog.mu:20 */
 export type Proceed = Rec & { readonly kind: 'Proceed' }
 
-/** spec/cluster/models/watchdog.mu:21 */
 export type Perish = Rec & { readonly kind: 'Perish' }
 
-/** spec/cluster/models/watchdog.mu:22 */
 export type Meddle = Rec & { readonly kind: 'Meddle' }
 
-/** A stop has failed on node 1, and no device can fence it. (spec/cluster/models/watchdog.mu:24) */
+/** A stop has failed on node 1, and no device can fence it. */
 export type Condemn = Rec & { readonly kind: 'Condemn' }
 
-/** spec/cluster/models/watchdog.mu:25 */
 export type Depart = Rec & { readonly kind: 'Depart'; readonly vacant: boolean }
 
-/** spec/cluster/models/watchdog.mu:26 */
 export type Bitten = Rec & { readonly kind: 'Bitten' }
 
 export const NewViewShape: RecordShape = {
@@ -190,7 +181,6 @@ const WatchdogArmed$ = maker<WatchdogArmed>('kind')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const Bitten$ = maker<Bitten>('kind')
 
-/** spec/cluster/models/watchdog.mu:28 */
 export function withTimeout(all: SortedSet<NodeId>, ms: number): Cluster {
   return Cluster$({
     source: '',
@@ -269,16 +259,12 @@ function reactOfWatchdogPeers(name: string): Reaction<WatchdogPeersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/watchdog.mu:58 */
 function onDeafen(x: WatchdogPeersWork): void {
   const { state } = x
   state.deaf = x.wrote(5, true)
 }
 
-/**
- * The world does not number its views, so the members agree on a number first.
- * (spec/cluster/models/watchdog.mu:61)
- */
+/** The world does not number its views, so the members agree on a number first. */
 function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
   const { state } = x
   if (!x.asked(6, !state.deaf)) return x.refuse(6) // it stays on its ring
@@ -287,12 +273,10 @@ function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
   x.emit(CastWord$({ kind: 'CastWord', payload: Ticks$({ kind: 'Ticks', now: int(state.seq + 1, '65:51') }) }))
 }
 
-/** spec/cluster/models/watchdog.mu:94 */
 function onAnnounce(x: WatchdogPeersWork, { word: msg }: Announce): void {
   x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
 }
 
-/** spec/cluster/models/watchdog.mu:95 */
 function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): void {
   const { config, self, state } = x
   if (!x.asked(9, !state.deaf || from2 === self)) return x.refuse(9) // the sender is not in this node's ring
@@ -321,7 +305,6 @@ function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): voi
   }
 }
 
-/** spec/cluster/models/watchdog.mu:110 */
 function onSelfFencing(x: WatchdogPeersWork, { nodes }: SelfFencing): void {
   const { self, state } = x
   if (x.asked(13, has(nodes, 1) && self !== 1 && self === max(state.view, '111:45'))) {
@@ -329,23 +312,19 @@ function onSelfFencing(x: WatchdogPeersWork, { nodes }: SelfFencing): void {
   }
 }
 
-/** spec/cluster/models/watchdog.mu:113 */
 function onDepart(x: WatchdogPeersWork, { vacant }: Depart): void {
   x.emit(Departing$({ kind: 'Departing', vacant }))
 }
 
-/** spec/cluster/models/watchdog.mu:114 */
 function onCondemn(x: WatchdogPeersWork): void {
   x.emit(AwaitReset$({ kind: 'AwaitReset', node: 1 }))
 }
 
-/** spec/cluster/models/watchdog.mu:115 */
 function onResetOver(x: WatchdogPeersWork, { done: done2 }: ResetOver): void {
   const { state } = x
   state.believes = x.wrote(14, done2)
 }
 
-/** spec/cluster/models/watchdog.mu:67 */
 function propose(x: WatchdogPeersWork, number2: number): void {
   const { state } = x
   state.proposals = x.wrote(0, append(state.proposals, number2))
@@ -355,7 +334,6 @@ function propose(x: WatchdogPeersWork, number2: number): void {
   install(x, Ring$({ rep: min(state.view, '72:23'), seq: state.seq }), state.view)
 }
 
-/** spec/cluster/models/watchdog.mu:74 */
 function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): void {
   const { config, state } = x
   state.seen = x.wrote(
@@ -436,7 +414,7 @@ const rulesOfWatchdogPeers: Rules<WatchdogPeersConfig, WatchdogPeersState> = {
   draft: (before, write) => produce<WatchdogPeersState, Open<WatchdogPeersState>>(before, write),
 }
 
-/** Stands in for the ring, the controller and the fencer. (spec/cluster/models/watchdog.mu:40) */
+/** Stands in for the ring, the controller and the fencer. */
 export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
   hears: Deafen | NewView | Announce | GotWord | SelfFencing | Depart | Condemn | ResetOver,
   emits: Regular | SyncDone | Synchronized | CastWord | Announced | Serving | AwaitReset | Departing,
@@ -445,7 +423,7 @@ export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
   kind: 'machine',
   name: 'WatchdogPeers',
   module: 'cluster/models/watchdog',
-  hash: '28e318d96292625150c1df61ea567a381e7f0904f54be06d43e9929789f26df5',
+  hash: $hashes['cluster/models/watchdog.WatchdogPeers'],
   config: settingsOfWatchdogPeers.fields,
   phases: [],
   state: rulesOfWatchdogPeers.state,
@@ -532,12 +510,10 @@ function reactOfWatchdogChip(name: string, phase: WatchdogChipPhase): Reaction<W
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/watchdog.mu:128 */
 function onStart(x: WatchdogChipWork): void {
   x.arm(boot, 1000)
 }
 
-/** spec/cluster/models/watchdog.mu:134 */
 function onArmWatchdog(x: WatchdogChipWork): void {
   const { config, state } = x
   if (!x.asked(1, state.phase === 'Writing')) return x.refuse(1) // the daemon does not run
@@ -545,7 +521,6 @@ function onArmWatchdog(x: WatchdogChipWork): void {
   x.emit(WatchdogArmed$({ kind: 'WatchdogArmed' }))
 }
 
-/** spec/cluster/models/watchdog.mu:139 */
 function onFeedWatchdog(x: WatchdogChipWork): void {
   const { state } = x
   if (x.asked(2, state.phase === 'Writing')) {
@@ -556,12 +531,10 @@ function onFeedWatchdog(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/cluster/models/watchdog.mu:143 */
 function onDisarmWatchdog(x: WatchdogChipWork): void {
   x.cancel(bite)
 }
 
-/** spec/cluster/models/watchdog.mu:144 */
 function onStall(x: WatchdogChipWork): void {
   const { state } = x
   if (x.asked(5, state.phase === 'Writing')) {
@@ -569,7 +542,6 @@ function onStall(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/cluster/models/watchdog.mu:147 */
 function onProceed(x: WatchdogChipWork): void {
   const { state } = x
   if (!x.asked(7, state.phase === 'Stalled')) return x.refuse(7) // no write is waiting
@@ -577,7 +549,6 @@ function onProceed(x: WatchdogChipWork): void {
   feed(x)
 }
 
-/** spec/cluster/models/watchdog.mu:152 */
 function onPerish(x: WatchdogChipWork): void {
   const { config } = x
   x.become(9, 'Closed')
@@ -588,19 +559,16 @@ function onPerish(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/cluster/models/watchdog.mu:156 */
 function onMeddle(x: WatchdogChipWork): void {
   feed(x)
 }
 
-/** spec/cluster/models/watchdog.mu:157 */
 function onBite(x: WatchdogChipWork): void {
   const { self } = x
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: self }))
   x.emit(Bitten$({ kind: 'Bitten' }))
 }
 
-/** spec/cluster/models/watchdog.mu:131 */
 function feed(x: WatchdogChipWork): void {
   const { config, state } = x
   if (x.asked(0, has(state.armed, bite))) {
@@ -640,7 +608,7 @@ const rulesOfWatchdogChip: Rules<WatchdogChipConfig, WatchdogChipState> = {
   draft: (before, write) => produce<WatchdogChipState, Open<WatchdogChipState>>(before, write),
 }
 
-/** Simulates the watchdog device and its Linux driver. (spec/cluster/models/watchdog.mu:119) */
+/** Simulates the watchdog device and its Linux driver. */
 export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   hears: ArmWatchdog | FeedWatchdog | DisarmWatchdog | Stall | Proceed | Perish | Meddle,
   emits: WatchdogArmed | PoweredOff | Bitten,
@@ -649,7 +617,7 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   kind: 'machine',
   name: 'WatchdogChip',
   module: 'cluster/models/watchdog',
-  hash: 'c2300605f1cfe8cec913ba403b540be3cb44e4ecf480643ee5699489156708e1',
+  hash: $hashes['cluster/models/watchdog.WatchdogChip'],
   config: settingsOfWatchdogChip.fields,
   phases: ['Writing', 'Stalling', 'Stalled', 'Closed'],
   state: rulesOfWatchdogChip.state,

@@ -21,7 +21,6 @@ const { itemAt } = partialOps(file)
 /**
  * The resources that a node's own history shows as running, and that may run only once. The source of a live migration is stopped
  * after the target has taken over, so only `RecordedActivity` checks a resource that can migrate.
- * (spec/cluster/models/whole-nodes.mu:20)
  */
 export function alone(own: Own, cib: Cib): SortedSet<string> {
   return without(
@@ -35,13 +34,11 @@ export function alone(own: Own, cib: Cib): SortedSet<string> {
 /**
  * A pending or failed stop shows nothing: it may be a precaution after a failed probe or an injected failure, on a node where the
  * resource never ran. `RecordedActivity` remembers a resource that did run until its stop succeeds.
- * (spec/cluster/models/whole-nodes.mu:24)
  */
 export function isShownRunning(entries: List<Outcome>): boolean {
   return runs(new List<Outcome>(entries.items.filter(o => o.task !== taskStop)))
 }
 
-/** spec/cluster/models/whole-nodes.mu:25 */
 export function isSingle(name2: string, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === name2 &&
@@ -56,10 +53,7 @@ export function isSingle(name2: string, cib: Cib): boolean {
   )
 }
 
-/**
- * Whether a member regards this node as cleanly down: it was fenced, or has shut down.
- * (spec/cluster/models/whole-nodes.mu:35)
- */
+/** Whether a member regards this node as cleanly down: it was fenced, or has shut down. */
 export function isGone(cluster: Cluster, node: NodeId): boolean {
   const h = get(cluster.hosts, node)
   if (h === null) return false

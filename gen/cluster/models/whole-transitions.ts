@@ -21,6 +21,7 @@ import { type Execute, ExecuteShape, type Planned, PlannedShape } from '../../cl
 import type { Features } from '../../cluster/models/pairwise/features.ts'
 import { type Disturbed, DisturbedShape } from '../../cluster/models/pairwise/world.ts'
 import { stepsIn } from '../../cluster/steps.ts'
+import { $hashes } from '../../hashes.ts'
 
 /**
  * Without a fault or a command, a transition runs to its end, even if another one has to follow. A plan that is made halfway differs
@@ -116,13 +117,11 @@ function react(name: string): Reaction<WholeTransitionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/whole-transitions.mu:15 */
 function onDisturbed(x: WholeTransitionsWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(0, emptySet<RoleChange>())
 }
 
-/** spec/cluster/models/whole-transitions.mu:16 */
 function onPlanned(x: WholeTransitionsWork, { transition, host, deferred }: Planned, node: NodeId): void {
   const { state } = x
   x.assert(1, 'runsToItsEnd', !state.outstanding.items.some(action => action.node === node))
@@ -146,7 +145,6 @@ function onPlanned(x: WholeTransitionsWork, { transition, host, deferred }: Plan
   }
 }
 
-/** spec/cluster/models/whole-transitions.mu:24 */
 function onExecute(x: WholeTransitionsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(
@@ -178,12 +176,11 @@ const rules: Rules<WholeTransitionsConfig, WholeTransitionsState> = {
   draft: (before, write) => produce<WholeTransitionsState, Open<WholeTransitionsState>>(before, write),
 }
 
-/** spec/cluster/models/whole-transitions.mu:10 */
 export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsState> = {
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '50b90a766c729d14ec4274b7025ed19f6efdaa69c99f62283d5149593a8ce25f',
+  hash: $hashes['cluster/models/whole-transitions.WholeTransitions'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -78,6 +78,7 @@ import {
   SaveCommitStateShape,
 } from '../../cluster/replication/commits.ts'
 import { type CommitState, CommitStateShape, type Revision } from '../../cluster/revisions.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   exitError,
   exitNotConfigured,
@@ -107,26 +108,21 @@ const { int, itemAt } = partialOps(file)
 /**
  * Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
  * dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
- * the operation in flight fails now. (spec/cluster/models/world.mu:29)
+ * the operation in flight fails now.
  */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/cluster/models/world.mu:30 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/cluster/models/world.mu:31 */
 export type Recover = Rec & { readonly kind: 'Recover' }
 
-/** spec/cluster/models/world.mu:32 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/cluster/models/world.mu:33 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
  * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off. `FenceFirst` fences node 1.
- * (spec/cluster/models/world.mu:37)
  */
 export type Wish =
   | 'Replace'
@@ -145,10 +141,9 @@ export type Wish =
   | 'Revoke'
   | 'FenceFirst'
 
-/** spec/cluster/models/world.mu:53 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:292) */
+/** Two operations of one resource are running at once. */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -252,7 +247,7 @@ export const probe: Job = Job$({
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:287) */
+/** The label of the parameters of `web` in a CIB. */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -307,7 +302,6 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:62 */
 function onStart(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
@@ -317,20 +311,17 @@ function onStart(x: FragileDiskWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:66 */
 function onSaveCommitState(x: FragileDiskWork, { commit }: SaveCommitState): void {
   const { state } = x
   state.latestCommit = x.wrote(0, commit)
 }
 
-/** spec/cluster/models/world.mu:67 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(1, state.latest)
   state.latest = x.wrote(2, stored)
 }
 
-/** spec/cluster/models/world.mu:71 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(3, blank ? null : state.previous)
@@ -362,7 +353,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:56) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCommitState | SaveCib | LoseDisk,
   emits: CibLoaded | CommitStateLoaded | QuorumsIntersect | Kill,
@@ -371,7 +362,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '9776bf033799fe31d93f7312b807ab91d4bf04296278022921d0fcf1026db10b',
+  hash: $hashes['cluster/models/world.FragileDisk'],
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -494,7 +485,6 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:140 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(17, boots !== state.boot)) return x.refuse(17) // only the daemon has restarted
@@ -509,7 +499,6 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, taskPromote)
 }
 
-/** spec/cluster/models/world.mu:152 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(25, state.active)) {
@@ -517,13 +506,11 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:155 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(26, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:156 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { config, state } = x
   if (x.asked(27, job.name === 'address')) {
@@ -565,26 +552,23 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:205 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(38, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:206 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(39, labelIn(cluster))
 }
 
-/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:208) */
+/** A satellite has no CIB. Its models change the parameters at most once. */
 function onEnquire(x: TrialsWork, { defined }: Enquire): void {
   const { state } = x
   state.configured = x.wrote(40, size(defined) === 0 ? '' : 'a')
   state.planned = x.wrote(41, state.configured)
 }
 
-/** spec/cluster/models/world.mu:214 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -594,12 +578,10 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:220 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:221 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(42, state.doing !== null)) return x.refuse(42) // it does nothing
@@ -607,13 +589,11 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:269 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(44, true)
 }
 
-/** spec/cluster/models/world.mu:270 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(45, state.active)) return x.refuse(45) // it does not run
@@ -623,7 +603,6 @@ function onDie(x: TrialsWork): void {
   reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:277 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(48, state.died)) return x.refuse(48) // it has not died, or the cluster has recovered it
@@ -633,7 +612,6 @@ function onRecover(x: TrialsWork): void {
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:183 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, taskStart, taskStop))) {
@@ -658,7 +636,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:199) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -672,7 +650,6 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:226 */
 function finish(x: TrialsWork): void {
   const { config, self, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
@@ -709,7 +686,6 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:257 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   matched: {
@@ -747,7 +723,7 @@ function act(x: TrialsWork, task: string): void {
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:213) */
+/** Whether `web` runs with other parameters than the CIB has. */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -854,7 +830,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /**
  * Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
- * resource never ends. (spec/cluster/models/world.mu:96)
+ * resource never ends.
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Planned | Run | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
@@ -864,7 +840,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '546db4bf8d8a34c82dc0c351971d57033c799efc4bcf287b836c35f8ebfe3b05',
+  hash: $hashes['cluster/models/world.Trials'],
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -941,7 +917,6 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:305 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -1021,7 +996,6 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:334 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
@@ -1032,7 +1006,6 @@ function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   }
 }
 
-/** spec/cluster/models/world.mu:331 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1042,7 +1015,7 @@ function replace(x: ConsoleWork, given2: Cluster): void {
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:330) */
+/** Each change of parameters has its own label. */
 function relabelled({ config, state }: ConsoleReading): Cluster {
   return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '330:53'))
 }
@@ -1073,15 +1046,12 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
 }
 
-/**
- * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:295)
- */
+/** Submits the operator's requests, and records which of them were acknowledged. */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: '625eee07c4e1b68dc6cb35dca8c35847a1aa119634df8487fdd679d9e588ac08',
+  hash: $hashes['cluster/models/world.Console'],
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1135,7 +1105,6 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:346 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1144,13 +1113,11 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:349 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== taskStart || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:350 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1176,12 +1143,11 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:342 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '4eda96a2781fd6fea276abf89dccb5138f89b6560cf2317740e12668ee5fb87e',
+  hash: $hashes['cluster/models/world.ExecutorRules'],
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

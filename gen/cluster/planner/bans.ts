@@ -38,7 +38,6 @@ const Places$ = maker<Constraint>('kind', '_1')
 
 /**
  * Bans a role of the resource with CIB entry `e` from a host. `reason` appears in explanations as the constraint's id.
- * (spec/cluster/planner/bans.mu:12)
  */
 export function addBan(cib: Cib, e: number, role: number, host: number, reason: string): Cib {
   let cib2: Cib = cib
@@ -62,7 +61,6 @@ export function addBan(cib: Cib, e: number, role: number, host: number, reason: 
 /**
  * Keeps the resources of a partition without quorum off its newcomers, unless they run there. The quorate partition may know such a node
  * as down, and would start the resources after it has fenced only the others. `FrozenNewcomer` (cluster/models/gate) checks that.
- * (spec/cluster/planner/bans.mu:29)
  */
 export function withNewcomersBanned(cib: Cib, hosts: SortedMap<NodeId, number>, memory: GateMemory): Cib {
   let cib2: Cib = cib

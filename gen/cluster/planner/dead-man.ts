@@ -47,7 +47,6 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Needs$ = maker<Constraint>('kind', '_1')
 
-/** spec/cluster/planner/dead-man.mu:19 */
 export function fencingSteps(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return keepPairs(
     steps,
@@ -57,7 +56,6 @@ export function fencingSteps(steps: SortedMap<number, Step>): SortedMap<number, 
 
 /**
  * Whether an online node may have such resources, and its fencing is not in `steps` or may wait for one that has `failed`.
- * (spec/cluster/planner/dead-man.mu:23)
  */
 export function outlivesTicket(work: Work_, steps: SortedMap<number, Step>, failed: boolean): boolean {
   const names = underDeadman(work.cib)
@@ -72,10 +70,7 @@ export function outlivesTicket(work: Work_, steps: SortedMap<number, Step>, fail
   )
 }
 
-/**
- * The scheduler's input for the stops. Where only the promoted role needs the ticket, a demotion is enough.
- * (spec/cluster/planner/dead-man.mu:35)
- */
+/** The scheduler's input for the stops. Where only the promoted role needs the ticket, a demotion is enough. */
 export function withoutFencing(cib: Cib): Cib {
   let cib2: Cib = cib
   const off = booleanValue(false)
@@ -118,10 +113,7 @@ export function withoutFencing(cib: Cib): Cib {
   return cib2
 }
 
-/**
- * Without fencing, the scheduler would repeat a failed stop that has `on-fail=fence` for ever.
- * (spec/cluster/planner/dead-man.mu:48)
- */
+/** Without fencing, the scheduler would repeat a failed stop that has `on-fail=fence` for ever. */
 export function withoutFailedStops(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return dropKeys(
     steps,
@@ -132,7 +124,6 @@ export function withoutFailedStops(steps: SortedMap<number, Step>, cib: Cib): So
   )
 }
 
-/** spec/cluster/planner/dead-man.mu:51 */
 export function repeatsFailedStop(step: Step, cib: Cib): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -148,12 +139,11 @@ export function repeatsFailedStop(step: Step, cib: Cib): boolean {
   }
 }
 
-/** spec/cluster/planner/dead-man.mu:59 */
 export function hasOperations(steps: SortedMap<number, Step>): boolean {
   return steps.values.some(s => !among<string>(taskOf(s), '', taskNotify))
 }
 
-/** Adds the fencing of the `regular` plan to the `stops`, in its order. (spec/cluster/planner/dead-man.mu:62) */
+/** Adds the fencing of the `regular` plan to the `stops`, in its order. */
 export function withFencingOf(
   stops: SortedMap<number, Step>,
   regular: SortedMap<number, Step>,

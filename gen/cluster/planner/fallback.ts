@@ -90,10 +90,7 @@ import { type Value, ValueShape, boolValue, durationValue, merged, textValue } f
 const file = 'spec/cluster/planner/fallback.mu'
 const { $attempt, itemAt, range, valueAt } = partialOps(file)
 
-/**
- * A CIB with its options, and the index and the meta-attributes of each primitive.
- * (spec/cluster/planner/fallback.mu:25)
- */
+/** A CIB with its options, and the index and the meta-attributes of each primitive. */
 export type Outline = Rec & {
   readonly cib: Cib
   readonly options: Options
@@ -135,7 +132,6 @@ const History$ = maker<History>(
 
 const Policy$Ignore$Freeze = setOf<Policy>(['Ignore', 'Freeze'])
 
-/** spec/cluster/planner/fallback.mu:27 */
 export function outlineOf(cib: Cib): Outline {
   const entries = mapOf<string, number>(
     indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '28:82').sort === 'Primitive').map(
@@ -146,7 +142,6 @@ export function outlineOf(cib: Cib): Outline {
   return Outline$({ cib, options: optionsOf(cib), entries, meta })
 }
 
-/** spec/cluster/planner/fallback.mu:33 */
 export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
   const cib = withHiddenRoles(
     input2.cluster.cib,
@@ -233,13 +228,12 @@ export function fallbackSteps(input2: PlanInput): SortedMap<number, Step> {
 
 /**
  * Whether a lost ticket still needs a probe, a stop, a demotion or a fencing. A resource that is frozen or unmanaged, or whose stop
- * has failed without fencing, needs none. (spec/cluster/planner/fallback.mu:98)
+ * has failed without fencing, needs none.
  */
 export function isVacating(input2: PlanInput): boolean {
   return $attempt<boolean>(() => actsForTicket(input2)) ?? false
 }
 
-/** spec/cluster/planner/fallback.mu:100 */
 export function actsForTicket(input2: PlanInput): boolean {
   if (size(withoutTicket(input2.cluster.cib)) === 0) {
     return false
@@ -264,7 +258,6 @@ export function actsForTicket(input2: PlanInput): boolean {
   )
 }
 
-/** spec/cluster/planner/fallback.mu:115 */
 export function addStep(
   steps: SortedMap<number, Step>,
   command: Deed,
@@ -276,10 +269,7 @@ export function addStep(
   return steps2
 }
 
-/**
- * A ticket on standby is still held, and is not handed over without a plan.
- * (spec/cluster/planner/fallback.mu:122)
- */
+/** A ticket on standby is still held, and is not handed over without a plan. */
 export function lostWithTickets(cib: Cib): SortedSet<Lowering> {
   let all: SortedSet<Lowering> = emptySet<Lowering>()
   for (const t2 of dependencies(cib).items.filter(t => !has(keysOf(cib.tickets), t.ticket) && t.loss !== 'freeze')) {
@@ -288,12 +278,11 @@ export function lostWithTickets(cib: Cib): SortedSet<Lowering> {
   return all
 }
 
-/** spec/cluster/planner/fallback.mu:134 */
 export function isLeaving(node: NodeEntry): boolean {
   return boolValue(attributesOf(node), 'shutdown', false)
 }
 
-/** The lowerings on a node for other reasons than a ticket. (spec/cluster/planner/fallback.mu:137) */
+/** The lowerings on a node for other reasons than a ticket. */
 export function dueOn(outline: Outline, node: NodeEntry): SortedSet<Lowering> {
   const policy = outline.options.policy
   const withoutQuorum = setOf<string>(
@@ -314,12 +303,10 @@ export function dueOn(outline: Outline, node: NodeEntry): SortedSet<Lowering> {
   )
 }
 
-/** spec/cluster/planner/fallback.mu:154 */
 export function isPromotable(outline: Outline, name2: string): boolean {
   return boolValue(get(outline.meta, name2) ?? emptyMap<string, Value>(), 'promotable', false)
 }
 
-/** spec/cluster/planner/fallback.mu:156 */
 export function isManagedOn(outline: Outline, node: NodeEntry, name2: string): boolean {
   return !outline.options.maintenance &&
     !boolValue(attributesOf(node), 'maintenance', false) &&
@@ -332,10 +319,7 @@ export function isManagedOn(outline: Outline, node: NodeEntry, name2: string): b
     )
 }
 
-/**
- * The managed instances on a node that may still have the role which a lowering ends.
- * (spec/cluster/planner/fallback.mu:165)
- */
+/** The managed instances on a node that may still have the role which a lowering ends. */
 export function holders(outline: Outline, node: NodeEntry, lowering: Lowering): List<History> {
   return new List<History>(
     nodeHistoryOf(node).histories.items.filter(
@@ -349,7 +333,6 @@ export function holders(outline: Outline, node: NodeEntry, lowering: Lowering): 
   )
 }
 
-/** spec/cluster/planner/fallback.mu:179 */
 export function showsPromotion(history: History): boolean {
   return history.outcomes.items.some(
     o => !o.latest &&
@@ -357,10 +340,7 @@ export function showsPromotion(history: History): boolean {
   )
 }
 
-/**
- * The task of the last action if that has failed, or else an empty text.
- * (spec/cluster/planner/fallback.mu:184)
- */
+/** The task of the last action if that has failed, or else an empty text. */
 export function failedTask(history: History): string {
   const o = lastAction(history.outcomes)
   if (o !== null) {
@@ -373,27 +353,21 @@ export function failedTask(history: History): string {
   }
 }
 
-/** spec/cluster/planner/fallback.mu:186 */
 export function hasFailedStop(history: History): boolean {
   return failedTask(history) === taskStop
 }
 
-/**
- * Whether an operation is in flight whose result decides the next step. A stop can be queued behind any other.
- * (spec/cluster/planner/fallback.mu:189)
- */
+/** Whether an operation is in flight whose result decides the next step. A stop can be queued behind any other. */
 export function isBusy(history: History): boolean {
   return isPending(history, setOf<string>([taskMonitor, taskDemote, taskStop]))
 }
 
-/** spec/cluster/planner/fallback.mu:190 */
 export function isPending(history: History, tasks: SortedSet<string>): boolean {
   return history.outcomes.items.some(o => isActionEntry(o) && o.status === statusPending && has(tasks, o.task))
 }
 
 /**
  * The operation for a holder, or an empty text. Only a stop ends an unknown role, and a failed stop is not repeated.
- * (spec/cluster/planner/fallback.mu:196)
  */
 export function taskFor(history: History, lowering: Lowering, due: SortedSet<Lowering>): string {
   return hasFailedStop(history)
@@ -403,10 +377,7 @@ export function taskFor(history: History, lowering: Lowering, due: SortedSet<Low
         : has(due, alter(lowering, { task: taskStop })) ? '' : taskStop
 }
 
-/**
- * A restarted daemon has no histories. The probes belong to the demotion, which every stop entails and awaits.
- * (spec/cluster/planner/fallback.mu:203)
- */
+/** A restarted daemon has no histories. The probes belong to the demotion, which every stop entails and awaits. */
 export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering): List<Job> {
   const known = setOf<number | null>(
     nodeHistoryOf(node).histories.items.filter(h => h.name === lowering.name).map(h => h.number),
@@ -433,7 +404,6 @@ export function probesDue(outline: Outline, node: NodeEntry, lowering: Lowering)
   )
 }
 
-/** spec/cluster/planner/fallback.mu:218 */
 export function timedJob(outline: Outline, history: History, task: string): Job {
   const entry = given(
     get(outline.entries, history.name),
@@ -457,7 +427,6 @@ export function timedJob(outline: Outline, history: History, task: string): Job 
 
 /**
  * Whether a node may have a role whose ticket is lost, and is lost itself, has failed to stop it, or falls under `loss-policy=fence`.
- * (spec/cluster/planner/fallback.mu:232)
  */
 export function mustBeFenced(outline: Outline, input2: PlanInput, host: number): boolean {
   const options = outline.options
@@ -481,17 +450,14 @@ export function mustBeFenced(outline: Outline, input2: PlanInput, host: number):
     mayHave(node, setOf<string>(lost.items.map(one3 => one3.name)))
 }
 
-/**
- * A pending probe, or trouble with an unpromoted instance, is no reason for a fencing.
- * (spec/cluster/planner/fallback.mu:252)
- */
+/** A pending probe, or trouble with an unpromoted instance, is no reason for a fencing. */
 export function showsRole(history: History, lowering: Lowering): boolean {
   return lowering.task === taskStop
     ? !isPending(history, setOf<string>([taskMonitor]))
     : showsPromotion(history) || failedTask(history) === taskDemote
 }
 
-/** The fence devices that are disabled, or banned from a host. (spec/cluster/planner/fallback.mu:257) */
+/** The fence devices that are disabled, or banned from a host. */
 export function barredWithoutPlan(cib: Cib, host: number): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(

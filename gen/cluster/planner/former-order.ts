@@ -39,7 +39,6 @@ const { itemAt, valueAt } = partialOps(file)
 
 const Lowering$ = maker<Lowering>('name', 'task')
 
-/** spec/cluster/planner/former-order.mu:11 */
 export function inFormerOrder(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
   for (const deletion of deletionsIn(work.cib).items) {
@@ -78,10 +77,7 @@ export function inFormerOrder(steps: SortedMap<number, Step>, work: Work_): Sort
   return steps2
 }
 
-/**
- * The steps of each stop and demotion. Those that a fencing implies are pseudo-actions.
- * (spec/cluster/planner/former-order.mu:39)
- */
+/** The steps of each stop and demotion. Those that a fencing implies are pseudo-actions. */
 export function loweringsIn(steps: SortedMap<number, Step>, work: Work_): SortedMap<Lowering, SortedSet<number>> {
   let all: SortedMap<Lowering, SortedSet<number>> = emptyMap<Lowering, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -103,7 +99,6 @@ export function loweringsIn(steps: SortedMap<number, Step>, work: Work_): Sorted
   return all
 }
 
-/** spec/cluster/planner/former-order.mu:51 */
 export function idsOf(due: SortedMap<Lowering, SortedSet<number>>, some: SortedSet<Lowering>): SortedSet<number> {
   let ids: SortedSet<number> = emptySet<number>()
   for (const more of keepKeys(due, some).values) {
@@ -112,12 +107,10 @@ export function idsOf(due: SortedMap<Lowering, SortedSet<number>>, some: SortedS
   return ids
 }
 
-/** spec/cluster/planner/former-order.mu:57 */
 export function probesOf(steps: SortedMap<number, Step>, names: SortedSet<string>): SortedSet<number> {
   return setOf<number>(pairs(steps).filter(([id, s]) => has(names, probedResource(s) ?? '')).map(([id, s]) => id))
 }
 
-/** spec/cluster/planner/former-order.mu:60 */
 export function activationsOf(steps: SortedMap<number, Step>, names: SortedSet<string>): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
@@ -136,7 +129,6 @@ export function activationsOf(steps: SortedMap<number, Step>, names: SortedSet<s
 /**
  * Orders each pair of lowerings of which one is of a deleted resource. The present constraints prevail if they contradict that. After a
  * restart of its daemon, only a probe shows that a former dependent is active, and has to stop first.
- * (spec/cluster/planner/former-order.mu:73)
  */
 export function orderLowerings(
   steps: SortedMap<number, Step>,
@@ -164,7 +156,7 @@ export function orderLowerings(
   return steps2
 }
 
-/** Those of `some` that wait for step `id`. (spec/cluster/planner/former-order.mu:88) */
+/** Those of `some` that wait for step `id`. */
 export function withSuccessorsAmong(
   steps: SortedMap<number, Step>,
   id: number,
@@ -178,7 +170,6 @@ export function withSuccessorsAmong(
 /**
  * Makes the successors wait for the `stops`. A renamed resource would be found by its probe, and then be stopped under its old name. The
  * scheduler puts that probe before the stops of its dependents, so those orderings are removed.
- * (spec/cluster/planner/former-order.mu:93)
  */
 export function orderSuccessors(
   steps: SortedMap<number, Step>,
@@ -207,7 +198,7 @@ export function orderSuccessors(
   return steps2
 }
 
-/** The deleted resources that stay active in this transition. (spec/cluster/planner/former-order.mu:102) */
+/** The deleted resources that stay active in this transition. */
 export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, work: Work_): List<Resource> {
   const stopping = setOf<number | null>(
     steps.values.filter(s => itemAt(work.actions, s.action, '103:76').task === 'Stop').map(
@@ -223,10 +214,7 @@ export function unstopped(deletion: Deletion, steps: SortedMap<number, Step>, wo
   )
 }
 
-/**
- * Whether a deleted resource that depended on this ticket is still active.
- * (spec/cluster/planner/former-order.mu:112)
- */
+/** Whether a deleted resource that depended on this ticket is still active. */
 export function isHeldByDeleted(work: Work_, ticket: string): boolean {
   return deletionsIn(work.cib).items.some(
     one => has(one.tickets, ticket) &&

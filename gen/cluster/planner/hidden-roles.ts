@@ -32,10 +32,7 @@ import { promoted, started } from '../../policy/state.ts'
 const file = 'spec/cluster/planner/hidden-roles.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/**
- * Records such instances in their remembered role, if that role has lost its ticket.
- * (spec/cluster/planner/hidden-roles.mu:17)
- */
+/** Records such instances in their remembered role, if that role has lost its ticket. */
 export function withHiddenRoles(
   cib: Cib,
   hosts: SortedMap<NodeId, number>,
@@ -61,7 +58,6 @@ export function withHiddenRoles(
   return cib2
 }
 
-/** spec/cluster/planner/hidden-roles.mu:32 */
 export function isPromotable(cib: Cib, name2: string): boolean {
   return indices(cib.resources).items.some(
     e => itemAt(cib.resources, e, '34:5').name === name2 &&
@@ -69,7 +65,6 @@ export function isPromotable(cib: Cib, name2: string): boolean {
   )
 }
 
-/** spec/cluster/planner/hidden-roles.mu:36 */
 export function withProbeReplaced(cib: Cib, host: number, name2: string, number2: number | null, task: string): Cib {
   let cib2: Cib = cib
   let own: Own = nodeHistoryOf(itemAt(cib2.nodes, host, '37:27'))

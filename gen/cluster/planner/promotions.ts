@@ -55,25 +55,19 @@ const ReplanAfterPause$ = maker<Replan>('kind', 'seconds', 'reason')
 /** The pause in seconds, by the number of failed promotions. The last one holds for all higher numbers. */
 export const promotionPauses: List<number> = List.of<number>(0, 0, 1, 2, 4, 8, 16, 32, 60)
 
-/** spec/cluster/planner/promotions.mu:27 */
 export function pauseAfter(failures: number): number {
   return itemAt(promotionPauses, Math.min(failures, size(promotionPauses) - 1), '27:37')
 }
 
-/** spec/cluster/planner/promotions.mu:28 */
 export function pauseOn(node: NodeEntry, name2: string): number {
   return pauseAfter(failuresOn(node, name2))
 }
 
-/** spec/cluster/planner/promotions.mu:29 */
 export function failuresOn(node: NodeEntry, name2: string): number {
   return sum(node.failures.items.filter(f => f.name === name2 && f.task === taskPromote).map(f => f.count), '30:3')
 }
 
-/**
- * The fail count of the promotions of the instance that an action starts.
- * (spec/cluster/planner/promotions.mu:33)
- */
+/** The fail count of the promotions of the instance that an action starts. */
 export function failedPromotions(command: Deed, cib: Cib): number {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
@@ -93,7 +87,6 @@ export function failedPromotions(command: Deed, cib: Cib): number {
 
 /**
  * Bans the promoted role from the nodes that pause. That must not demote an instance, as it would with `on-fail=ignore`.
- * (spec/cluster/planner/promotions.mu:40)
  */
 export function withPromotionsPaused(
   cib: Cib,
@@ -112,7 +105,6 @@ export function withPromotionsPaused(
   return cib2
 }
 
-/** spec/cluster/planner/promotions.mu:51 */
 export function isPausing(node: NodeEntry, name2: string): boolean {
   return pauseOn(node, name2) > 0 &&
     !nodeHistoryOf(node).histories.items.some(
@@ -122,7 +114,6 @@ export function isPausing(node: NodeEntry, name2: string): boolean {
 
 /**
  * Whether a step recovers an instance, or starts one after a failed promotion, and its clone will have too few promoted instances.
- * (spec/cluster/planner/promotions.mu:56)
  */
 export function leavesRoleVacant(step: Step, work: Work_): boolean {
   const r = itemAt(work.actions, step.action, '57:11').resource ?? 0
@@ -134,7 +125,7 @@ export function leavesRoleVacant(step: Step, work: Work_): boolean {
     !isFullyPromoted(work, instance.name)
 }
 
-/** The plan that follows these steps, if it may promote an instance. (spec/cluster/planner/promotions.mu:67) */
+/** The plan that follows these steps, if it may promote an instance. */
 export function promotionRetry(
   steps: SortedMap<number, Step>,
   cluster: Cluster,

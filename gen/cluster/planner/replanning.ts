@@ -26,7 +26,6 @@ import { taskDemote, taskMigrateFrom, taskNotify } from '../../policy/ocf.ts'
  * steps run. A change of the membership, the configuration, the tickets or the attributes always causes a new plan.
  */
 
-/** spec/cluster/planner/replanning.mu:11 */
 export type Replan =
   | Rec & { readonly kind: 'ReplanAtOnce'; readonly reason: string }
   | Rec & { readonly kind: 'ReplanAfterActions'; readonly reason: string }
@@ -55,7 +54,7 @@ export const monitorCancelled: Replan = ReplanAfterActions$({
   reason: 'an action has cancelled a monitor that the graph takes for running',
 })
 
-/** For a step that begins. `history` is that of its node until then. (spec/cluster/planner/replanning.mu:20) */
+/** For a step that begins. `history` is that of its node until then. */
 export function replansAtStep(command: Deed, history: Own): List<Replan> {
   if (command.kind === 'Forgives') {
     const { name: name2 } = command
@@ -84,10 +83,7 @@ export function replansAtStep(command: Deed, history: Own): List<Replan> {
   }
 }
 
-/**
- * For the result of an operation on `host`. `history` includes the result, and `left` are the unfinished steps.
- * (spec/cluster/planner/replanning.mu:35)
- */
+/** For the result of an operation on `host`. `history` includes the result, and `left` are the unfinished steps. */
 export function replansAtResult(
   host: number,
   job: Job,
@@ -123,7 +119,7 @@ export function replansAtResult(
 
 /**
  * For a result that has dropped the history (see `provesNothing`). The gate takes the resource for unprobed on that node, and would
- * refuse the starts of this plan. (spec/cluster/planner/replanning.mu:62)
+ * refuse the starts of this plan.
  */
 export function replansAtDroppedHistory(job: Job, history: Own, protocol: number): List<Replan> {
   return protocol >= repeatedProbeProtocol && isProbe(job) && size(outcomesOf(history, job)) === 0
@@ -131,10 +127,7 @@ export function replansAtDroppedHistory(job: Job, history: Own, protocol: number
     : List.of<Replan>()
 }
 
-/**
- * For an action that the gate refuses. Without other steps, the next plan would be the same.
- * (spec/cluster/planner/replanning.mu:68)
- */
+/** For an action that the gate refuses. Without other steps, the next plan would be the same. */
 export function replansAtRefusal(left: SortedMap<number, Step>): List<Replan> {
   return left.values.some(s => !same(s.deed, Passes$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)
     ? List.of<Replan>(

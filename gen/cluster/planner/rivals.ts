@@ -33,14 +33,14 @@ import { type Step, withPredecessors } from '../../cluster/steps.ts'
 const file = 'spec/cluster/planner/rivals.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** The absent ring nodes, unless they are fewer than the members. (spec/cluster/planner/rivals.mu:12) */
+/** The absent ring nodes, unless they are fewer than the members. */
 export function rivalsIn(cluster: Cluster): SortedSet<NodeId> {
   const ringNodes = ringNodesOf(cluster)
   const absent = only(ringNodes, n => !isOnline(itemAt(cluster.cib.nodes, valueAt(cluster.hosts, n, '14:76'), '14:58')))
   return 2 * size(absent) >= size(ringNodes) ? absent : emptySet<NodeId>()
 }
 
-/** The steps that switch off or reboot these nodes. (spec/cluster/planner/rivals.mu:19) */
+/** The steps that switch off or reboot these nodes. */
 export function fencingsOf(
   steps: SortedMap<number, Step>,
   cluster: Cluster,
@@ -54,10 +54,7 @@ export function fencingsOf(
   )
 }
 
-/**
- * Orders the fencing of the satellites that are offline after that of the rivals.
- * (spec/cluster/planner/rivals.mu:32)
- */
+/** Orders the fencing of the satellites that are offline after that of the rivals. */
 export function fencingRivalsFirst(steps: SortedMap<number, Step>, cluster: Cluster): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
   const missing = only(

@@ -37,10 +37,7 @@ import { promoted } from '../../policy/state.ts'
 const file = 'spec/cluster/planner/stop-order.mu'
 const { int, itemAt, range, replaceAt, round, valueAt } = partialOps(file)
 
-/**
- * For each lowering, those that must end before it, and those that it makes necessary.
- * (spec/cluster/planner/stop-order.mu:12)
- */
+/** For each lowering, those that must end before it, and those that it makes necessary. */
 export type StopOrder = Rec & {
   readonly awaits: SortedMap<Lowering, SortedSet<Lowering>>
   readonly entails: SortedMap<Lowering, SortedSet<Lowering>>
@@ -63,7 +60,6 @@ export const inverses: SortedMap<string, string> = mapOf<string, string>(
   [[taskStart, taskStop], [taskPromote, taskDemote]],
 )
 
-/** spec/cluster/planner/stop-order.mu:14 */
 export function stopOrderOf(cib: Cib): StopOrder {
   let below: List<SortedSet<string>> = new List<SortedSet<string>>(cib.resources.items.map(() => emptySet<string>()))
   let order: StopOrder = StopOrder$({
@@ -117,17 +113,14 @@ export function stopOrderOf(cib: Cib): StopOrder {
   return order
 }
 
-/** spec/cluster/planner/stop-order.mu:47 */
 export function lowerings(names: SortedSet<string>, task: string): SortedSet<Lowering> {
   return setOf<Lowering>(names.items.map(name2 => Lowering$({ name: name2, task })))
 }
 
-/** spec/cluster/planner/stop-order.mu:49 */
 export function endOf(side: Party, below: List<SortedSet<string>>): SortedSet<Lowering> {
   return lowerings(itemAt(below, side.resource, '50:13'), side.role === promoted ? taskDemote : taskStop)
 }
 
-/** spec/cluster/planner/stop-order.mu:54 */
 export function addOrder(
   order: StopOrder,
   given2: Order,
@@ -155,7 +148,6 @@ export function addOrder(
   return order2
 }
 
-/** spec/cluster/planner/stop-order.mu:68 */
 export function depend(
   order: StopOrder,
   bases: SortedSet<Lowering>,
@@ -170,7 +162,6 @@ export function depend(
   return order2
 }
 
-/** spec/cluster/planner/stop-order.mu:73 */
 export function relate(
   relation: SortedMap<Lowering, SortedSet<Lowering>>,
   some: SortedSet<Lowering>,
@@ -183,7 +174,7 @@ export function relate(
   return relation2
 }
 
-/** These lowerings, and all that the relation leads to. (spec/cluster/planner/stop-order.mu:78) */
+/** These lowerings, and all that the relation leads to. */
 export function closureOf(
   relation: SortedMap<Lowering, SortedSet<Lowering>>,
   given2: SortedSet<Lowering>,
@@ -202,10 +193,7 @@ export function closureOf(
   return all
 }
 
-/**
- * Sorts lowerings so that each follows those that it awaits. A cycle is broken at one of its members.
- * (spec/cluster/planner/stop-order.mu:90)
- */
+/** Sorts lowerings so that each follows those that it awaits. A cycle is broken at one of its members. */
 export function inStopOrder(
   awaits: SortedMap<Lowering, SortedSet<Lowering>>,
   given2: SortedSet<Lowering>,
@@ -223,10 +211,7 @@ export function inStopOrder(
   return sorted
 }
 
-/**
- * Each of the `blocked` awaits another, so a walk of that many steps ends in a cycle.
- * (spec/cluster/planner/stop-order.mu:103)
- */
+/** Each of the `blocked` awaits another, so a walk of that many steps ends in a cycle. */
 export function memberOfCycle(
   awaits: SortedMap<Lowering, SortedSet<Lowering>>,
   blocked: SortedSet<Lowering>,

@@ -38,13 +38,11 @@ export const stepsPerMillisecond: number = 2000
 
 /**
  * The heartbeats that renew a watchdog's lease wait behind a plan. A plan that fits into the token timeout is always accepted.
- * (spec/cluster/planner/workload.mu:17)
  */
 export function longestPlan(token: number, consensus: number, hasWatchdog: boolean): number {
   return Math.max(token, hasWatchdog ? Math.min(int(token + consensus, '18:38'), longestStall) : longestStall)
 }
 
-/** spec/cluster/planner/workload.mu:20 */
 export function withoutRestraints(sets: List<Block>): List<Block> {
   const restraints = setOf<string>(
     ['target-role', 'is-managed', 'maintenance', 'standby', 'maintenance-mode', 'stop-all-resources'],
@@ -56,10 +54,7 @@ export function withoutRestraints(sets: List<Block>): List<Block> {
   )
 }
 
-/**
- * All nodes have joined, all tickets are granted, nothing is disabled, and nothing has been probed.
- * (spec/cluster/planner/workload.mu:26)
- */
+/** All nodes have joined, all tickets are granted, nothing is disabled, and nothing has been probed. */
 export function coldStart(cib: Cib): Cib {
   const scores = new List<Promotion>(
     cib.resources.items.filter(r => r.sort === 'Primitive' && isCloned(cib, r.parent)).map(
@@ -80,17 +75,13 @@ export function coldStart(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/planner/workload.mu:44 */
 export function isCloned(cib: Cib, parent: number | null): boolean {
   if (parent !== null) return itemAt(cib.resources, parent, '45:14').sort === 'Clone' ||
     itemAt(cib.resources, parent, '45:51').parent !== null
   return false
 }
 
-/**
- * Everything runs where the scheduler has put it in `work`, and the node with the most resources is lost.
- * (spec/cluster/planner/workload.mu:50)
- */
+/** Everything runs where the scheduler has put it in `work`, and the node with the most resources is lost. */
 export function failover(work: Work_): Cib {
   let cib: Cib = work.cib
   const primitives = new List<Resource>(work.resources.items.filter(r => r.sort === 'Primitive'))
@@ -126,12 +117,10 @@ export function failover(work: Work_): Cib {
   return cib
 }
 
-/** spec/cluster/planner/workload.mu:71 */
 export function instanceKey(r: Resource): Instance {
   return Instance$({ name: r.name, number: r.unique ? r.number : null })
 }
 
-/** spec/cluster/planner/workload.mu:73 */
 export function historyAfter(cib: Cib, r: Resource, task: string, code: number): History {
   const entry = itemAt(cib.resources, r.entry, '74:15')
   const blank = History$({

@@ -21,16 +21,12 @@ import { type CommitState, CommitStateShape, type Revision, RevisionShape, older
  * cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
  */
 
-/** From the store at startup, and to it. (spec/cluster/replication/commits.mu:19) */
+/** From the store at startup, and to it. */
 export type CommitStateLoaded = Rec & { readonly kind: 'CommitStateLoaded'; readonly commit: CommitState }
 
-/** spec/cluster/replication/commits.mu:20 */
 export type SaveCommitState = Rec & { readonly kind: 'SaveCommitState'; readonly commit: CommitState | null }
 
-/**
- * An applied request whose `Applied` waits until `revision` is committed.
- * (spec/cluster/replication/commits.mu:23)
- */
+/** An applied request whose `Applied` waits until `revision` is committed. */
 export type Uncommitted = Rec & { readonly request: RequestKey; readonly revision: Revision }
 
 export const CommitStateLoadedShape: RecordShape = {
@@ -56,18 +52,12 @@ export const UncommittedShape: RecordShape = {
 
 const CommitState$ = maker<CommitState>('revision', 'committed', 'usedOn', 'restored')
 
-/**
- * The state of a revision of which nothing is recorded, and which may therefore have been acknowledged.
- * (spec/cluster/replication/commits.mu:26)
- */
+/** The state of a revision of which nothing is recorded, and which may therefore have been acknowledged. */
 export function presumedCommitted(revision: Revision): CommitState {
   return CommitState$({ revision, committed: revision, usedOn: revision.ring.seq, restored: false })
 }
 
-/**
- * The members that have every committed revision, or one that wins against it.
- * (spec/cluster/replication/commits.mu:30)
- */
+/** The members that have every committed revision, or one that wins against it. */
 export function upToDate(states: SortedMap<NodeId, CommitState>): SortedMap<NodeId, CommitState> {
   return keepPairs(states, (n, one) => !states.values.some(other => older(one.revision, other.committed)))
 }

@@ -23,7 +23,6 @@ const { itemAt } = partialOps(file)
 /**
  * What a node knows of itself. `cluster` identifies the cluster of its current CIB, and `named` is that CIB's `cluster-name`.
  * `damaged`: the state folder shows that a stored state was lost.
- * (spec/cluster/replication/introductions.mu:21)
  */
 export type Description = Rec & {
   readonly file: NodelistFile
@@ -35,44 +34,28 @@ export type Description = Rec & {
 
 /**
  * From the runtime: before the first ring, and whenever a field changes. A node without a description takes names and folders as given.
- * (spec/cluster/replication/introductions.mu:24)
  */
 export type Described = Rec & { readonly kind: 'Described'; readonly description: Description }
 
-/** From the store at startup, and to it. (spec/cluster/replication/introductions.mu:26) */
+/** From the store at startup, and to it. */
 export type HomeLoaded = Rec & { readonly kind: 'HomeLoaded'; readonly home: Home }
 
-/** spec/cluster/replication/introductions.mu:27 */
 export type SaveHome = Rec & { readonly kind: 'SaveHome'; readonly home: Home }
 
-/** spec/cluster/replication/introductions.mu:28 */
 export type KeptNamesLoaded = Rec & { readonly kind: 'KeptNamesLoaded'; readonly kept: SortedMap<NodeId, string> }
 
-/** spec/cluster/replication/introductions.mu:29 */
 export type SaveKeptNames = Rec & { readonly kind: 'SaveKeptNames'; readonly kept: SortedMap<NodeId, string> }
 
-/**
- * From the operator: the CIB for a ring that has none of its own. It needs quorum.
- * (spec/cluster/replication/introductions.mu:31)
- */
+/** From the operator: the CIB for a ring that has none of its own. It needs quorum. */
 export type SupplyCib = Rec & { readonly kind: 'SupplyCib'; readonly cluster: Cluster }
 
-/**
- * To the runtime, like the rest below: a member leaves the ring. Nothing happens until it has.
- * (spec/cluster/replication/introductions.mu:34)
- */
+/** To the runtime, like the rest below: a member leaves the ring. Nothing happens until it has. */
 export type TurnedAway = Rec & { readonly kind: 'TurnedAway'; readonly node: NodeId; readonly why: Rejection }
 
-/**
- * No member's CIB can be trusted. Nothing happens until another member or the operator supplies one.
- * (spec/cluster/replication/introductions.mu:36)
- */
+/** No member's CIB can be trusted. Nothing happens until another member or the operator supplies one. */
 export type CibWanted = Rec & { readonly kind: 'CibWanted' }
 
-/**
- * The names of the CIB's nodes before and after a correction. `dropped` are entries that belonged to no id.
- * (spec/cluster/replication/introductions.mu:38)
- */
+/** The names of the CIB's nodes before and after a correction. `dropped` are entries that belonged to no id. */
 export type NodesCorrected = Rec & {
   readonly kind: 'NodesCorrected'
   readonly before: SortedMap<NodeId, string>
@@ -155,7 +138,6 @@ export const NodesCorrectedShape: RecordShape = {
   ],
 }
 
-/** spec/cluster/replication/introductions.mu:40 */
 export function namesIn(cluster: Cluster): SortedMap<NodeId, string> {
   return mapValues(cluster.hosts, h => itemAt(cluster.cib.nodes, h, '40:54').name)
 }

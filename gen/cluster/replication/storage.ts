@@ -21,35 +21,24 @@ import { type Ring, RingShape } from '../../totem/types.ts'
  * (`neverOnlyInMemory`).
  */
 
-/** Identifies a request on one ring. (spec/cluster/replication/storage.mu:19) */
+/** Identifies a request on one ring. */
 export type RequestKey = Rec & { readonly ring: Ring; readonly asker: NodeId; readonly id: number }
 
-/**
- * From the runtime: this node's disk has become full, or has space again.
- * (spec/cluster/replication/storage.mu:22)
- */
+/** From the runtime: this node's disk has become full, or has space again. */
 export type DiskChanged = Rec & { readonly kind: 'DiskChanged'; readonly full: boolean }
 
-/**
- * Asks the runtime whether it could store a configuration that is larger by `bytes`.
- * (spec/cluster/replication/storage.mu:24)
- */
+/** Asks the runtime whether it could store a configuration that is larger by `bytes`. */
 export type CheckSpace = Rec & { readonly kind: 'CheckSpace'; readonly request: RequestKey; readonly bytes: number }
 
-/** spec/cluster/replication/storage.mu:25 */
 export type SpaceChecked = Rec & {
   readonly kind: 'SpaceChecked'
   readonly request: RequestKey
   readonly enough: boolean
 }
 
-/**
- * Asks the runtime whether the current configuration is on disk. The answer waits for a save in progress.
- * (spec/cluster/replication/storage.mu:27)
- */
+/** Asks the runtime whether the current configuration is on disk. The answer waits for a save in progress. */
 export type CheckStored = Rec & { readonly kind: 'CheckStored'; readonly request: RequestKey }
 
-/** spec/cluster/replication/storage.mu:28 */
 export type StoredChecked = Rec & {
   readonly kind: 'StoredChecked'
   readonly request: RequestKey
@@ -58,7 +47,6 @@ export type StoredChecked = Rec & {
 
 /**
  * Comes before the `RequestAnswered` to a change for which the disk of `node` has no space. `refused`: it will never take effect.
- * (spec/cluster/replication/storage.mu:30)
  */
 export type NoSpace = Rec & {
   readonly kind: 'NoSpace'
@@ -127,7 +115,6 @@ export const NoSpaceShape: RecordShape = {
 /** An edit of at most this many bytes fits into an unused reserve. */
 export const largestUncheckedEdit: number = 16384
 
-/** spec/cluster/replication/storage.mu:35 */
 export function changesConfiguration(order: Order): boolean {
   return order.kind === 'Revise' || order.kind === 'Configure' || order.kind === 'SetStandby'
 }

@@ -44,6 +44,7 @@ import {
   type UntrackShutdowns,
   UntrackShutdownsShape,
 } from '../../corosync/cfg.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /** The cfg service with clients that ask, reply, stay silent and disconnect in any order. */
@@ -51,16 +52,11 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 const file = 'spec/corosync/models/cfg.mu'
 const { valueAt } = partialOps(file)
 
-/**
- * A client's next action. Clients are synchronous: one that waits for an answer can only disconnect.
- * (spec/corosync/models/cfg.mu:8)
- */
+/** A client's next action. Clients are synchronous: one that waits for an answer can only disconnect. */
 export type CfgDeed = 'Tracks' | 'Untracks' | 'Agrees' | 'Refuses' | 'Disconnects' | 'Proposes' | 'Forces' | 'Reloads'
 
-/** spec/corosync/models/cfg.mu:9 */
 export type ClientActs = Rec & { readonly kind: 'ClientActs'; readonly client: number; readonly deed: CfgDeed }
 
-/** spec/corosync/models/cfg.mu:10 */
 export type OperatorKills = Rec & { readonly kind: 'OperatorKills'; readonly node: NodeId }
 
 export const CfgDeedShape: EnumShape = {
@@ -180,7 +176,6 @@ function react(name: string): Reaction<CfgClientsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/cfg.mu:33 */
 function onClientActs(x: CfgClientsWork, { client, deed }: ClientActs): void {
   const { state } = x
   if (!x.asked(3, !has(state.gone, client))) return x.refuse(3) // its number is not used again
@@ -215,7 +210,6 @@ function onClientActs(x: CfgClientsWork, { client, deed }: ClientActs): void {
   }
 }
 
-/** spec/corosync/models/cfg.mu:70 */
 function onCfgAnswered(x: CfgClientsWork, { client, call, result }: CfgAnswered): void {
   const { state } = x
   if (!x.asked(12, call === 'ShutdownCall')) return x.refuse(12) // only shutdowns are followed
@@ -239,13 +233,11 @@ function onCfgAnswered(x: CfgClientsWork, { client, call, result }: CfgAnswered)
   state.proposers = x.wrote(23, dropKeys(state.proposers, setOf<number>([client])))
 }
 
-/** spec/corosync/models/cfg.mu:85 */
 function onShutdownOrdered(x: CfgClientsWork): void {
   const { state } = x
   state.stopped = x.wrote(24, true)
 }
 
-/** spec/corosync/models/cfg.mu:86 */
 function onReloadOrdered(x: CfgClientsWork, { from: from2, client }: ReloadOrdered): void {
   const { self, state } = x
   if (!x.asked(25, client !== null)) return x.refuse(25) // another node asked
@@ -257,13 +249,11 @@ function onReloadOrdered(x: CfgClientsWork, { from: from2, client }: ReloadOrder
   } else {}
 }
 
-/** spec/corosync/models/cfg.mu:92 */
 function onRegular(x: CfgClientsWork, { members }: Regular): void {
   const { state } = x
   state.view = x.wrote(29, members)
 }
 
-/** spec/corosync/models/cfg.mu:93 */
 function onOperatorKills(x: CfgClientsWork, { node }: OperatorKills): void {
   const { state } = x
   if (x.asked(30, has(state.view, node))) {
@@ -272,13 +262,11 @@ function onOperatorKills(x: CfgClientsWork, { node }: OperatorKills): void {
   x.emit(AskKill$({ kind: 'AskKill', client: 0, node, reason: '' }))
 }
 
-/** spec/corosync/models/cfg.mu:97 */
 function onKillOrdered(x: CfgClientsWork, { from: from2 }: KillOrdered): void {
   const { state } = x
   state.killers = x.wrote(32, union(state.killers, setOf<NodeId>([from2])))
 }
 
-/** spec/corosync/models/cfg.mu:64 */
 function propose(x: CfgClientsWork, client: number, mode: ShutdownMode): void {
   const { state } = x
   if (x.asked(0, size(state.proposers) === 0)) {
@@ -351,10 +339,7 @@ const rules: Rules<CfgClientsConfig, CfgClientsState> = {
   draft: (before, write) => produce<CfgClientsState, Open<CfgClientsState>>(before, write),
 }
 
-/**
- * The clients of one node and their observations. The properties rely on these, not on the state of `Cfg`.
- * (spec/corosync/models/cfg.mu:13)
- */
+/** The clients of one node and their observations. The properties rely on these, not on the state of `Cfg`. */
 export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   hears: ClientActs | CfgAnswered | ShutdownOrdered | ReloadOrdered | Regular | OperatorKills | KillOrdered,
   emits: AskShutdown | TrackShutdowns | UntrackShutdowns | ReplyToShutdown | CfgClientGone | AskReload | AskKill,
@@ -363,7 +348,7 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   kind: 'machine',
   name: 'CfgClients',
   module: 'corosync/models/cfg',
-  hash: '9898e524802054a3381f62679fe9f251d485cc434a85fd675fa65b2bd3aacccb',
+  hash: $hashes['corosync/models/cfg.CfgClients'],
   config: settings.fields,
   phases: [],
   state: rules.state,

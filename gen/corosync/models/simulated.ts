@@ -53,6 +53,7 @@ import {
   type CpgMcast,
   CpgMcastShape,
 } from '../../groups/cpg.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Tick, TickShape } from '../../totem/models/simulated.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
@@ -65,22 +66,18 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/corosync/models/simulated.mu'
 const { int, itemAt, mod, valueAt } = partialOps(file)
 
-/**
- * The client on this node sends its next message, or first joins the group.
- * (spec/corosync/models/simulated.mu:18)
- */
+/** The client on this node sends its next message, or first joins the group. */
 export type Call = Rec & { readonly kind: 'Call' }
 
-/** The client leaves cleanly (`Quit`) or disconnects (`Vanish`). (spec/corosync/models/simulated.mu:20) */
+/** The client leaves cleanly (`Quit`) or disconnects (`Vanish`). */
 export type Quit = Rec & { readonly kind: 'Quit' }
 
-/** spec/corosync/models/simulated.mu:21 */
 export type Vanish = Rec & { readonly kind: 'Vanish' }
 
-/** A receiving node, and the node that it receives from. (spec/corosync/models/simulated.mu:63) */
+/** A receiving node, and the node that it receives from. */
 export type Ear = Rec & { readonly node: NodeId; readonly of: NodeId }
 
-/** Whether a node is quorate, and its membership. (spec/corosync/models/simulated.mu:124) */
+/** Whether a node is quorate, and its membership. */
 export type Verdict = Rec & { readonly quorate: boolean; readonly members: SortedSet<NodeId> }
 
 export const CallShape: RecordShape = { kind: 'record', name: 'Call', tag: true, fields: [] }
@@ -161,7 +158,6 @@ function reactOfGroupCaller(name: string): Reaction<GroupCallerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:32 */
 function onCall(x: GroupCallerWork): void {
   const { state } = x
   if (x.asked(0, state.here)) {
@@ -178,14 +174,12 @@ function onCall(x: GroupCallerWork): void {
   }
 }
 
-/** spec/corosync/models/simulated.mu:41 */
 function onQuit(x: GroupCallerWork): void {
   const { state } = x
   if (!x.asked(3, state.here)) return x.refuse(3) // it is in no group
   x.emit(CpgLeave$({ kind: 'CpgLeave', client: 1 }))
 }
 
-/** spec/corosync/models/simulated.mu:45 */
 function onVanish(x: GroupCallerWork): void {
   const { state } = x
   if (!x.asked(4, state.here)) return x.refuse(4) // it is in no group
@@ -194,7 +188,6 @@ function onVanish(x: GroupCallerWork): void {
   x.emit(CpgFinalize$({ kind: 'CpgFinalize', client: 1 }))
 }
 
-/** spec/corosync/models/simulated.mu:51 */
 function onCpgAnswer(x: GroupCallerWork, { result }: CpgAnswer): void {
   const { state } = x
   if (x.asked(7, result === 'Ok' && state.here)) {
@@ -205,7 +198,6 @@ function onCpgAnswer(x: GroupCallerWork, { result }: CpgAnswer): void {
   }
 }
 
-/** spec/corosync/models/simulated.mu:55 */
 function onCpgConfchg(x: GroupCallerWork, { members }: CpgConfchg): void {
   const { self, state } = x
   const now = members.items.some(m => m.node === self && m.pid === 7)
@@ -249,7 +241,6 @@ const rulesOfGroupCaller: Rules<GroupCallerConfig, GroupCallerState> = {
   draft: (before, write) => produce<GroupCallerState, Open<GroupCallerState>>(before, write),
 }
 
-/** spec/corosync/models/simulated.mu:26 */
 export const GroupCaller: Machine<GroupCallerConfig, GroupCallerState, {
   hears: Call | Quit | Vanish | CpgAnswer | CpgConfchg,
   emits: CpgMcast | CpgJoin | CpgLeave | CpgFinalize,
@@ -258,7 +249,7 @@ export const GroupCaller: Machine<GroupCallerConfig, GroupCallerState, {
   kind: 'machine',
   name: 'GroupCaller',
   module: 'corosync/models/simulated',
-  hash: 'a43317fcdf1f1efb67d45d0c2e4b7885adc69b7833275027483c7b8732941268',
+  hash: $hashes['corosync/models/simulated.GroupCaller'],
   config: settingsOfGroupCaller.fields,
   phases: [],
   state: rulesOfGroupCaller.state,
@@ -323,27 +314,23 @@ function reactOfCalls(name: string): Reaction<CallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:75 */
 function onCpgLeave(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(2, union(state.quit, setOf<NodeId>([node])))
 }
 
-/** spec/corosync/models/simulated.mu:76 */
 function onCpgFinalize(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(3, union(state.quit, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/corosync/models/simulated.mu:80 */
 function onCrash(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.quit = x.wrote(4, union(state.quit, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/corosync/models/simulated.mu:89 */
 function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg, node: NodeId): void {
   const { state } = x
   const came = setOf<NodeId>(joined.items.map(j => j.node))
@@ -368,7 +355,6 @@ function onCpgConfchgOfCalls(x: CallsWork, { members, left, joined }: CpgConfchg
   state.next = x.wrote(10, keepPairs(state.next, (e, i) => e.node !== node || has(without(now, came), e.of)))
 }
 
-/** spec/corosync/models/simulated.mu:105 */
 function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: NodeId): void {
   const { state } = x
   x.assert(11, 'member', has(get(state.views, node) ?? emptySet<NodeId>(), from2))
@@ -387,7 +373,6 @@ function onCpgDeliver(x: CallsWork, { node: from2, parts }: CpgDeliver, node: No
   )
 }
 
-/** spec/corosync/models/simulated.mu:117 */
 function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -402,7 +387,6 @@ function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
   )
 }
 
-/** spec/corosync/models/simulated.mu:84 */
 function forget(x: CallsWork, node: NodeId): void {
   const { state } = x
   state.views = x.wrote(0, dropKeys(state.views, setOf<NodeId>([node])))
@@ -449,15 +433,12 @@ const rulesOfCalls: Rules<CallsConfig, CallsState> = {
   draft: (before, write) => produce<CallsState, Open<CallsState>>(before, write),
 }
 
-/**
- * Checks the membership changes and messages that the clients of one group receive.
- * (spec/corosync/models/simulated.mu:66)
- */
+/** Checks the membership changes and messages that the clients of one group receive. */
 export const Calls: Machine<CallsConfig, CallsState> = {
   kind: 'monitor',
   name: 'Calls',
   module: 'corosync/models/simulated',
-  hash: '83863d65bcde15b3364be8d669599c7361d3eca1b524519767933931192a6ebc',
+  hash: $hashes['corosync/models/simulated.Calls'],
   config: settingsOfCalls.fields,
   phases: [],
   state: rulesOfCalls.state,
@@ -530,13 +511,11 @@ function reactOfVerdicts(name: string): Reaction<VerdictsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/corosync/models/simulated.mu:136 */
 function onRegular(x: VerdictsWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, ring))
 }
 
-/** spec/corosync/models/simulated.mu:137 */
 function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   const now = Verdict$({ quorate, members })
@@ -552,7 +531,6 @@ function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, n
   x.assert(4, 'oneQuorate', state.verdicts.values.every(v2 => !(v2.quorate && quorate) || meets(v2.members, members)))
 }
 
-/** spec/corosync/models/simulated.mu:149 */
 function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   for (const part of parts.items) {
@@ -570,7 +548,6 @@ function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId)
   )
 }
 
-/** spec/corosync/models/simulated.mu:156 */
 function onCrashOfVerdicts(x: VerdictsWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -609,13 +586,12 @@ const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
 
 /**
  * The members of a ring agree on quorum, and at most one partition is quorate. Once the network is stable, exactly the majority is.
- * (spec/corosync/models/simulated.mu:127)
  */
 export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {
   kind: 'monitor',
   name: 'Verdicts',
   module: 'corosync/models/simulated',
-  hash: '6254b48ace6586d48d2563e48567031188b3848fe31b272ea0f171c5380124a7',
+  hash: $hashes['corosync/models/simulated.Verdicts'],
   config: settingsOfVerdicts.fields,
   phases: [],
   state: rulesOfVerdicts.state,

@@ -49,6 +49,7 @@ import {
   type CpgMcast,
   CpgMcastShape,
 } from '../../groups/cpg.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -74,19 +75,13 @@ import {
 const file = 'spec/groups/models/cpg.mu'
 const { int, itemAt, min, within } = partialOps(file)
 
-/**
- * The messages between the nodes and the sequencer, which orders the multicasts of each ring.
- * (spec/groups/models/cpg.mu:9)
- */
+/** The messages between the nodes and the sequencer, which orders the multicasts of each ring. */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly payload: Payload }
 
-/** spec/groups/models/cpg.mu:10 */
 export type TooLate = Rec & { readonly kind: 'TooLate'; readonly payload: Payload }
 
-/** spec/groups/models/cpg.mu:11 */
 export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly payload: Payload; readonly from: NodeId }
 
-/** spec/groups/models/cpg.mu:12 */
 export type RingFormed = Rec & {
   readonly kind: 'RingFormed'
   readonly ring: Ring
@@ -96,26 +91,21 @@ export type RingFormed = Rec & {
 
 /**
  * Inputs from the environment: a node is partitioned away, the network heals, the ring forms again, or a client sends a message.
- * (spec/groups/models/cpg.mu:15)
  */
 export type Break = Rec & { readonly kind: 'Break'; readonly alone: NodeId }
 
-/** spec/groups/models/cpg.mu:16 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/groups/models/cpg.mu:17 */
 export type Reform = Rec & { readonly kind: 'Reform' }
 
-/** spec/groups/models/cpg.mu:18 */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** A client of a node. (spec/groups/models/cpg.mu:115) */
+/** A client of a node. */
 export type Seat = Rec & { readonly node: NodeId; readonly client: number }
 
-/** spec/groups/models/cpg.mu:116 */
 export type Said = Rec & { readonly from: NodeId; readonly body: string }
 
-/** A client, and a node that it observes. (spec/groups/models/cpg.mu:118) */
+/** A client, and a node that it observes. */
 export type Sight = Rec & { readonly seat: Seat; readonly node: NodeId }
 
 export const CarryShape: RecordShape = {
@@ -199,7 +189,6 @@ const Seat$ = maker<Seat>('node', 'client')
 const Sight$ = maker<Sight>('seat', 'node')
 const Said$ = maker<Said>('from', 'body')
 
-/** spec/groups/models/cpg.mu:245 */
 export function joined(): SortedMap<number, Client> {
   return mapOf<number, Client>([[1, Client$({ group: 'g', pid: 7, membership: 'Joined' })]])
 }
@@ -253,13 +242,11 @@ function reactOfGroupSequencer(name: string): Reaction<GroupSequencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:31 */
 function onStart(x: GroupSequencerWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/groups/models/cpg.mu:32 */
 function onBreak(x: GroupSequencerWork, { alone }: Break): void {
   const { config, state } = x
   if (!x.asked(3, size(state.apart) === 0)) return x.refuse(3) // another network change is in progress
@@ -268,7 +255,6 @@ function onBreak(x: GroupSequencerWork, { alone }: Break): void {
   form(x, state.apart)
 }
 
-/** spec/groups/models/cpg.mu:38 */
 function onMend(x: GroupSequencerWork): void {
   const { config, state } = x
   if (!x.asked(5, size(state.apart) !== 0)) return x.refuse(5) // they are together
@@ -276,14 +262,12 @@ function onMend(x: GroupSequencerWork): void {
   form(x, config.all)
 }
 
-/** spec/groups/models/cpg.mu:43 */
 function onReform(x: GroupSequencerWork): void {
   const { config, state } = x
   if (!x.asked(7, size(state.apart) === 0)) return x.refuse(7) // another network change is in progress
   form(x, config.all)
 }
 
-/** spec/groups/models/cpg.mu:59 */
 function onCarry(x: GroupSequencerWork, { ring, payload }: Carry, peer: NodeId): void {
   const { state } = x
   if (x.asked(8, same(get(state.rings, peer), ring))) {
@@ -296,7 +280,6 @@ function onCarry(x: GroupSequencerWork, { ring, payload }: Carry, peer: NodeId):
   }
 }
 
-/** spec/groups/models/cpg.mu:48 */
 function form(x: GroupSequencerWork, view: SortedSet<NodeId>): void {
   const { state } = x
   state.highest = x.wrote(0, int(state.highest + 1, '49:16'))
@@ -351,7 +334,6 @@ const rulesOfGroupSequencer: Rules<GroupSequencerConfig, GroupSequencerState> = 
   draft: (before, write) => produce<GroupSequencerState, Open<GroupSequencerState>>(before, write),
 }
 
-/** spec/groups/models/cpg.mu:20 */
 export const GroupSequencer: Machine<GroupSequencerConfig, GroupSequencerState, {
   hears: Break | Mend | Reform,
   emits: never,
@@ -360,7 +342,7 @@ export const GroupSequencer: Machine<GroupSequencerConfig, GroupSequencerState, 
   kind: 'machine',
   name: 'GroupSequencer',
   module: 'groups/models/cpg',
-  hash: '3ab1c88af910b21243bf4ef609f05ba4930e340f6991a055a0c1989235578b49',
+  hash: $hashes['groups/models/cpg.GroupSequencer'],
   config: settingsOfGroupSequencer.fields,
   phases: [],
   state: rulesOfGroupSequencer.state,
@@ -426,18 +408,15 @@ function reactOfGroupPort(name: string): Reaction<GroupPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:78 */
 function onMulticast(x: GroupPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, payload }), config.sequencer)
 }
 
-/** spec/groups/models/cpg.mu:79 */
 function onSequenced(x: GroupPortWork, { payload, from: from2 }: Sequenced): void {
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/groups/models/cpg.mu:80 */
 function onTooLate(x: GroupPortWork, { payload }: TooLate): void {
   const { state } = x
   if (payload.kind === 'ProcJoin') {
@@ -453,7 +432,6 @@ function onTooLate(x: GroupPortWork, { payload }: TooLate): void {
   }
 }
 
-/** spec/groups/models/cpg.mu:89 */
 function onRingFormed(x: GroupPortWork, { ring, along, members }: RingFormed): void {
   const { state } = x
   state.current = x.wrote(4, ring)
@@ -461,7 +439,6 @@ function onRingFormed(x: GroupPortWork, { ring, along, members }: RingFormed): v
   x.emit(Regular$({ kind: 'Regular', ring, members }))
 }
 
-/** spec/groups/models/cpg.mu:94 */
 function onSyncDone(x: GroupPortWork): void {
   const { config, state } = x
   for (const payload of state.late.items) {
@@ -499,7 +476,7 @@ const rulesOfGroupPort: Rules<GroupPortConfig, GroupPortState> = {
 
 /**
  * A node's connection to the sequencer. It is FIFO, so the old ring's messages arrive before the new ring. A message that was too late
- * for the old ring is resent after the new ring's synchronisation. (spec/groups/models/cpg.mu:70)
+ * for the old ring is resent after the new ring's synchronisation.
  */
 export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
   hears: Multicast | SyncDone,
@@ -509,7 +486,7 @@ export const GroupPort: Machine<GroupPortConfig, GroupPortState, {
   kind: 'machine',
   name: 'GroupPort',
   module: 'groups/models/cpg',
-  hash: '48130200eebc8c439f4b86c67ecd3a58f94e82b72b2d02fab6ae0fdfbc5870ff',
+  hash: $hashes['groups/models/cpg.GroupPort'],
   config: settingsOfGroupPort.fields,
   phases: [],
   state: rulesOfGroupPort.state,
@@ -561,7 +538,6 @@ function reactOfGroupTalker(name: string): Reaction<GroupTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:105 */
 function onSpeak(x: GroupTalkerWork): void {
   const { state } = x
   state.said = x.wrote(0, within(state.said + 1, 0, 2, '106:5'))
@@ -587,7 +563,7 @@ const rulesOfGroupTalker: Rules<GroupTalkerConfig, GroupTalkerState> = {
   draft: (before, write) => produce<GroupTalkerState, Open<GroupTalkerState>>(before, write),
 }
 
-/** A client whose messages are all different. (spec/groups/models/cpg.mu:101) */
+/** A client whose messages are all different. */
 export const GroupTalker: Machine<GroupTalkerConfig, GroupTalkerState, {
   hears: Speak,
   emits: CpgMcast,
@@ -596,7 +572,7 @@ export const GroupTalker: Machine<GroupTalkerConfig, GroupTalkerState, {
   kind: 'machine',
   name: 'GroupTalker',
   module: 'groups/models/cpg',
-  hash: 'e90c40c4f9e4c7f48a43ed5416c813774a4b51816cf27f0b8c85ac581abde2fb',
+  hash: $hashes['groups/models/cpg.GroupTalker'],
   config: settingsOfGroupTalker.fields,
   phases: [],
   state: rulesOfGroupTalker.state,
@@ -658,7 +634,6 @@ function reactOfGroups(name: string): Reaction<GroupsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:131 */
 function onCpgConfchg(x: GroupsWork, { clients, members, left, joined: joined2 }: CpgConfchg, node: NodeId): void {
   const { state } = x
   x.assert(0, 'disjoint', !left.items.some(l => has(members, Address$({ node: l.node, pid: l.pid }))))
@@ -689,7 +664,6 @@ function onCpgConfchg(x: GroupsWork, { clients, members, left, joined: joined2 }
   }
 }
 
-/** spec/groups/models/cpg.mu:156 */
 function onCpgDeliver(x: GroupsWork, { clients, node: from2, parts }: CpgDeliver, node: NodeId): void {
   const { state } = x
   for (const c of clients.items) {
@@ -753,12 +727,12 @@ const rulesOfGroups: Rules<GroupsConfig, GroupsState> = {
   draft: (before, write) => produce<GroupsState, Open<GroupsState>>(before, write),
 }
 
-/** The invariants for the members of a group. (spec/groups/models/cpg.mu:121) */
+/** The invariants for the members of a group. */
 export const Groups: Machine<GroupsConfig, GroupsState> = {
   kind: 'monitor',
   name: 'Groups',
   module: 'groups/models/cpg',
-  hash: 'b61ea45fc95e1a2769e151b8ec5e4b8792720bece6aaa43a8666df1ed2eb6564',
+  hash: $hashes['groups/models/cpg.Groups'],
   config: settingsOfGroups.fields,
   phases: [],
   state: rulesOfGroups.state,
@@ -811,13 +785,11 @@ function reactOfPlaces(name: string): Reaction<PlacesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/cpg.mu:182 */
 function onDeliver(x: PlacesWork, node: NodeId): void {
   const { state } = x
   state.at = x.wrote(0, put(state.at, node, int((get(state.at, node) ?? 0) + 1, '182:36')))
 }
 
-/** spec/groups/models/cpg.mu:183 */
 function onRegular(x: PlacesWork, node: NodeId): void {
   const { state } = x
   state.at = x.wrote(1, put(state.at, node, 0))
@@ -843,15 +815,12 @@ const rulesOfPlaces: Rules<PlacesConfig, PlacesState> = {
   draft: (before, write) => produce<PlacesState, Open<PlacesState>>(before, write),
 }
 
-/**
- * Counts each node's deliveries on its ring, so that nodes can be compared at the same point of the order.
- * (spec/groups/models/cpg.mu:178)
- */
+/** Counts each node's deliveries on its ring, so that nodes can be compared at the same point of the order. */
 export const Places: Machine<PlacesConfig, PlacesState> = {
   kind: 'monitor',
   name: 'Places',
   module: 'groups/models/cpg',
-  hash: '9ce7c185fe925a132323a58fb82e7eee415dde24bace1b2de6a8fd95b7eca9e8',
+  hash: $hashes['groups/models/cpg.Places'],
   config: settingsOfPlaces.fields,
   phases: [],
   state: rulesOfPlaces.state,

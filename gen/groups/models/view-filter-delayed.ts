@@ -30,6 +30,7 @@ import {
   type RingInstalled,
   RingInstalledShape,
 } from '../../groups/view-filter-messages.ts'
+import { $hashes } from '../../hashes.ts'
 import { type GroupMessage, GroupMessageShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /**
@@ -44,16 +45,11 @@ import { type GroupMessage, GroupMessageShape, type Ring, RingShape } from '../.
 const file = 'spec/groups/models/view-filter-delayed.mu'
 const { int, min, sum, valueAt } = partialOps(file)
 
-/** spec/groups/models/view-filter-delayed.mu:14 */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly message: GroupMessage }
 
-/** spec/groups/models/view-filter-delayed.mu:15 */
 export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly message: GroupMessage; readonly from: NodeId }
 
-/**
- * Announces a ring. It includes the quorum result unless a separate node reports that.
- * (spec/groups/models/view-filter-delayed.mu:17)
- */
+/** Announces a ring. It includes the quorum result unless a separate node reports that. */
 export type RingFormed = Rec & {
   readonly kind: 'RingFormed'
   readonly ring: Ring
@@ -62,7 +58,6 @@ export type RingFormed = Rec & {
   readonly quorate: boolean | null
 }
 
-/** spec/groups/models/view-filter-delayed.mu:18 */
 export type QuorumFound = Rec & {
   readonly kind: 'QuorumFound'
   readonly ring: Ring
@@ -70,16 +65,11 @@ export type QuorumFound = Rec & {
   readonly quorate: boolean
 }
 
-/** spec/groups/models/view-filter-delayed.mu:19 */
 export type QuorumTold = Rec & { readonly kind: 'QuorumTold'; readonly ring: Ring; readonly quorate: boolean }
 
-/**
- * Inputs from the environment: one node is partitioned away, or the network heals.
- * (spec/groups/models/view-filter-delayed.mu:22)
- */
+/** Inputs from the environment: one node is partitioned away, or the network heals. */
 export type Break = Rec & { readonly kind: 'Break'; readonly alone: NodeId }
 
-/** spec/groups/models/view-filter-delayed.mu:23 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
 export const CarryShape: RecordShape = {
@@ -203,13 +193,11 @@ function reactOfSequencer(name: string): Reaction<SequencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:42 */
 function onStart(x: SequencerWork): void {
   const { config } = x
   form(x, keysOf(config.votes))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:43 */
 function onBreak(x: SequencerWork, { alone }: Break): void {
   const { state } = x
   if (!x.asked(4, !has(state.armed, notice))) return x.refuse(4) // another network change is in progress
@@ -217,7 +205,6 @@ function onBreak(x: SequencerWork, { alone }: Break): void {
   x.arm(notice, 1000)
 }
 
-/** spec/groups/models/view-filter-delayed.mu:48 */
 function onMend(x: SequencerWork): void {
   const { state } = x
   if (!x.asked(6, !has(state.armed, notice))) return x.refuse(6) // another network change is in progress
@@ -225,7 +212,6 @@ function onMend(x: SequencerWork): void {
   x.arm(notice, 1000)
 }
 
-/** spec/groups/models/view-filter-delayed.mu:53 */
 function onNotice(x: SequencerWork): void {
   const { config, state } = x
   form(x, without(keysOf(config.votes), state.apart))
@@ -234,10 +220,7 @@ function onNotice(x: SequencerWork): void {
   }
 }
 
-/**
- * Until a partition is detected, the ring still orders messages, separately on each side.
- * (spec/groups/models/view-filter-delayed.mu:76)
- */
+/** Until a partition is detected, the ring still orders messages, separately on each side. */
 function onCarry(x: SequencerWork, { message }: Carry, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -250,7 +233,6 @@ function onCarry(x: SequencerWork, { message }: Carry, peer: NodeId): void {
   )
 }
 
-/** spec/groups/models/view-filter-delayed.mu:58 */
 function form(x: SequencerWork, view: SortedSet<NodeId>): void {
   const { config, state } = x
   if (!x.asked(0, view.items.some(n => !same(get(state.members, n), view)))) return // it is a ring already
@@ -314,7 +296,6 @@ const rulesOfSequencer: Rules<SequencerConfig, SequencerState> = {
   draft: (before, write) => produce<SequencerState, Open<SequencerState>>(before, write),
 }
 
-/** spec/groups/models/view-filter-delayed.mu:25 */
 export const Sequencer: Machine<SequencerConfig, SequencerState, {
   hears: Break | Mend,
   emits: never,
@@ -323,7 +304,7 @@ export const Sequencer: Machine<SequencerConfig, SequencerState, {
   kind: 'machine',
   name: 'Sequencer',
   module: 'groups/models/view-filter-delayed',
-  hash: '6c7fa5a99046a17f1859e98e537868dddd4b8cc392a0bd368684676dde45b4c1',
+  hash: $hashes['groups/models/view-filter-delayed.Sequencer'],
   config: settingsOfSequencer.fields,
   phases: [],
   state: rulesOfSequencer.state,
@@ -372,7 +353,6 @@ function reactOfTeller(name: string): Reaction<TellerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:85 */
 function onQuorumFound(x: TellerWork, { ring, members, quorate }: QuorumFound): void {
   x.send(QuorumTold$({ kind: 'QuorumTold', ring, quorate }), members)
 }
@@ -392,7 +372,6 @@ const rulesOfTeller: Rules<TellerConfig, TellerState> = {
   draft: (before, write) => produce<TellerState, Open<TellerState>>(before, write),
 }
 
-/** spec/groups/models/view-filter-delayed.mu:84 */
 export const Teller: Machine<TellerConfig, TellerState, {
   hears: never,
   emits: never,
@@ -401,7 +380,7 @@ export const Teller: Machine<TellerConfig, TellerState, {
   kind: 'machine',
   name: 'Teller',
   module: 'groups/models/view-filter-delayed',
-  hash: 'd9c8690ae38037094818b5eb9d22dca0e405f4373bc8821feb5ce56c2d797e2b',
+  hash: $hashes['groups/models/view-filter-delayed.Teller'],
   config: settingsOfTeller.fields,
   phases: [],
   state: rulesOfTeller.state,
@@ -455,18 +434,15 @@ function reactOfPort(name: string): Reaction<PortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:93 */
 function onCast(x: PortWork, { message }: Cast): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', message }), config.sequencer)
 }
 
-/** spec/groups/models/view-filter-delayed.mu:94 */
 function onSequenced(x: PortWork, { message, from: from2 }: Sequenced): void {
   x.emit(Heard$({ kind: 'Heard', message, from: from2, group: '' }))
 }
 
-/** spec/groups/models/view-filter-delayed.mu:95 */
 function onRingFormed(x: PortWork, { ring, along, members, quorate: result }: RingFormed): void {
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members: along }))
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring, members }))
@@ -476,7 +452,6 @@ function onRingFormed(x: PortWork, { ring, along, members, quorate: result }: Ri
   } else {}
 }
 
-/** spec/groups/models/view-filter-delayed.mu:101 */
 function onQuorumTold(x: PortWork, { ring, quorate }: QuorumTold): void {
   x.emit(Quorum$({ kind: 'Quorum', ring, quorate }))
 }
@@ -500,7 +475,7 @@ const rulesOfPort: Rules<PortConfig, PortState> = {
   draft: (before, write) => produce<PortState, Open<PortState>>(before, write),
 }
 
-/** A node's end of the connections. (spec/groups/models/view-filter-delayed.mu:89) */
+/** A node's end of the connections. */
 export const Port: Machine<PortConfig, PortState, {
   hears: Cast,
   emits: Heard | CameAlong | RingInstalled | Quorum,
@@ -509,7 +484,7 @@ export const Port: Machine<PortConfig, PortState, {
   kind: 'machine',
   name: 'Port',
   module: 'groups/models/view-filter-delayed',
-  hash: '52e00dd37c785b3960844fefa285ae6c7b6bcac4a117b65ec4236df06340d2c4',
+  hash: $hashes['groups/models/view-filter-delayed.Port'],
   config: settingsOfPort.fields,
   phases: [],
   state: rulesOfPort.state,

@@ -23,6 +23,7 @@ import {
   type RingInstalled,
   RingInstalledShape,
 } from '../../groups/view-filter-messages.ts'
+import { $hashes } from '../../hashes.ts'
 
 /**
  * What operators and applications do to the virtual-synchrony filter: they restart all nodes, fence a node, and open further groups.
@@ -30,7 +31,7 @@ import {
 
 const file = 'spec/groups/models/view-filter-operations.mu'
 
-/** The fence device begins to work. (spec/groups/models/view-filter-operations.mu:26) */
+/** The fence device begins to work. */
 export type Shoot = Rec & { readonly kind: 'Shoot' }
 
 export const ShootShape: RecordShape = { kind: 'record', name: 'Shoot', tag: true, fields: [] }
@@ -88,26 +89,22 @@ function react(name: string, phase: ShooterPhase): Reaction<ShooterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter-operations.mu:35 */
 function onShoot(x: ShooterWork): void {
   x.become(0, 'Shooting')
   x.arm(step, 1000)
 }
 
-/** spec/groups/models/view-filter-operations.mu:39 */
 function onStepInShooting(x: ShooterWork): void {
   x.become(1, 'Shot')
   x.arm(step, 1000)
 }
 
-/** spec/groups/models/view-filter-operations.mu:43 */
 function onStepInShot(x: ShooterWork): void {
   const { config, self } = x
   x.become(2, 'Reported')
   x.emit(NodesDown$({ kind: 'NodesDown', nodes: without(config.all, setOf<NodeId>([self])) }))
 }
 
-/** spec/groups/models/view-filter-operations.mu:47 */
 function onRingInstalled(x: ShooterWork): void {
   x.become(3, 'Idle')
   x.cancel(step)
@@ -135,10 +132,7 @@ const rules: Rules<ShooterConfig, ShooterState> = {
   draft: (before, write) => produce<ShooterState, Open<ShooterState>>(before, write),
 }
 
-/**
- * Reports a fencing some time after the device has worked. A new ring withdraws the attempt.
- * (spec/groups/models/view-filter-operations.mu:29)
- */
+/** Reports a fencing some time after the device has worked. A new ring withdraws the attempt. */
 export const Shooter: Machine<ShooterConfig, ShooterState, {
   hears: Shoot | RingInstalled,
   emits: NodesDown,
@@ -147,7 +141,7 @@ export const Shooter: Machine<ShooterConfig, ShooterState, {
   kind: 'machine',
   name: 'Shooter',
   module: 'groups/models/view-filter-operations',
-  hash: '352eb0f6840be2ddb7c6c8286a64d08b6eb366bd1915c2810a52a0b1f1591528',
+  hash: $hashes['groups/models/view-filter-operations.Shooter'],
   config: settings.fields,
   phases: ['Idle', 'Shooting', 'Shot', 'Reported'],
   state: rules.state,

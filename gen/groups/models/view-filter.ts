@@ -41,6 +41,7 @@ import {
   type ToGroup,
   ToGroupShape,
 } from '../../groups/view-filter-messages.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type GroupMessage,
   GroupMessageShape,
@@ -60,37 +61,26 @@ import {
 const file = 'spec/groups/models/view-filter.mu'
 const { int, maxOf, min } = partialOps(file)
 
-/**
- * The payloads of the abstract membership: each node's previous ring, and the filters' own messages.
- * (spec/groups/models/view-filter.mu:15)
- */
+/** The payloads of the abstract membership: each node's previous ring, and the filters' own messages. */
 export type Greeting = Rec & { readonly ring: Ring | null; readonly highest: number }
 
-/** spec/groups/models/view-filter.mu:16 */
 export type Wire =
   | Rec & { readonly kind: 'Hello'; readonly ring: Ring | null; readonly highest: number }
   | Rec & { readonly kind: 'Group'; readonly message: GroupMessage }
   | Rec & { readonly kind: 'Further'; readonly group: string; readonly message: GroupMessage }
 
-/** spec/groups/models/view-filter.mu:21 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/groups/models/view-filter.mu:22 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Wire }
 
-/** spec/groups/models/view-filter.mu:23 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Wire; readonly from: NodeId }
 
-/**
- * Inputs from the environment: the process sends a message, or restarts.
- * (spec/groups/models/view-filter.mu:80)
- */
+/** Inputs from the environment: the process sends a message, or restarts. */
 export type Say = Rec & { readonly kind: 'Say'; readonly body: string }
 
-/** spec/groups/models/view-filter.mu:81 */
 export type Reset = Rec & { readonly kind: 'Reset' }
 
-/** Makes a process that left rejoin with its state. (spec/groups/models/view-filter.mu:90) */
+/** Makes a process that left rejoin with its state. */
 export type Back = Rec & { readonly kind: 'Back' }
 
 export const GreetingShape: RecordShape = {
@@ -218,7 +208,6 @@ function reactOfRings(name: string): Reaction<RingsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:45 */
 function onInstalled(x: RingsWork, { members }: Installed): void {
   const { state } = x
   state.gathered = x.wrote(4, members)
@@ -229,7 +218,6 @@ function onInstalled(x: RingsWork, { members }: Installed): void {
   }))
 }
 
-/** spec/groups/models/view-filter.mu:51 */
 function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Hello') {
@@ -247,7 +235,6 @@ function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/groups/models/view-filter.mu:74 */
 function onCast(x: RingsWork, { message, group }: Cast): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -255,7 +242,6 @@ function onCast(x: RingsWork, { message, group }: Cast): void {
   }))
 }
 
-/** spec/groups/models/view-filter.mu:62 */
 function install(x: RingsWork): void {
   const { config, state } = x
   const ring = Ring$({
@@ -311,7 +297,7 @@ const rulesOfRings: Rules<RingsConfig, RingsState> = {
 
 /**
  * A membership protocol of one exchange. For each installed view it produces a ring id, a transitional configuration, and a quorum
- * result based on the number of nodes. (spec/groups/models/view-filter.mu:27)
+ * result based on the number of nodes.
  */
 export const Rings: Machine<RingsConfig, RingsState, {
   hears: Installed | Deliver | Cast,
@@ -321,7 +307,7 @@ export const Rings: Machine<RingsConfig, RingsState, {
   kind: 'machine',
   name: 'Rings',
   module: 'groups/models/view-filter',
-  hash: 'e85bb5d345adf499bcad25b1b61bd2e47fb9bc18f9ad15f9b395e5f2cfac55d9',
+  hash: $hashes['groups/models/view-filter.Rings'],
   config: settingsOfRings.fields,
   phases: [],
   state: rulesOfRings.state,
@@ -371,12 +357,10 @@ function reactOfSpeaker(name: string): Reaction<SpeakerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:85 */
 function onSay(x: SpeakerWork, { body: body2 }: Say): void {
   x.emit(ToGroup$({ kind: 'ToGroup', body: body2, group: '' }))
 }
 
-/** spec/groups/models/view-filter.mu:86 */
 function onReset(x: SpeakerWork): void {
   x.emit(Restarted$({ kind: 'Restarted', group: '' }))
 }
@@ -396,7 +380,7 @@ const rulesOfSpeaker: Rules<SpeakerConfig, SpeakerState> = {
   draft: (before, write) => produce<SpeakerState, Open<SpeakerState>>(before, write),
 }
 
-/** The process above a filter. (spec/groups/models/view-filter.mu:84) */
+/** The process above a filter. */
 export const Speaker: Machine<SpeakerConfig, SpeakerState, {
   hears: Say | Reset,
   emits: ToGroup | Restarted,
@@ -405,7 +389,7 @@ export const Speaker: Machine<SpeakerConfig, SpeakerState, {
   kind: 'machine',
   name: 'Speaker',
   module: 'groups/models/view-filter',
-  hash: '2edd67d84b468392cd61d07d40900b75ceecf69bd0b7e36a3a36760177ad7e22',
+  hash: $hashes['groups/models/view-filter.Speaker'],
   config: settingsOfSpeaker.fields,
   phases: [],
   state: rulesOfSpeaker.state,
@@ -463,13 +447,11 @@ function reactOfKeeper(name: string): Reaction<KeeperWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:97 */
 function onGone(x: KeeperWork): void {
   const { state } = x
   state.out = x.wrote(0, true)
 }
 
-/** spec/groups/models/view-filter.mu:98 */
 function onPublished(x: KeeperWork, { event }: Published): void {
   const { state } = x
   if (!x.asked(1, event.kind === 'Installs')) return x.refuse(1) // no view was installed
@@ -479,7 +461,6 @@ function onPublished(x: KeeperWork, { event }: Published): void {
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:102 */
 function onBack(x: KeeperWork): void {
   const { state } = x
   if (!x.asked(3, state.out)) return x.refuse(3) // it is there
@@ -491,7 +472,6 @@ function onBack(x: KeeperWork): void {
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:108 */
 function onResetOfKeeper(x: KeeperWork): void {
   const { state } = x
   state.kept = x.wrote(6, null)
@@ -526,7 +506,6 @@ const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
   draft: (before, write) => produce<KeeperState, Open<KeeperState>>(before, write),
 }
 
-/** spec/groups/models/view-filter.mu:92 */
 export const Keeper: Machine<KeeperConfig, KeeperState, {
   hears: Gone | Published | Back | Reset,
   emits: Returns | Restarted,
@@ -535,7 +514,7 @@ export const Keeper: Machine<KeeperConfig, KeeperState, {
   kind: 'machine',
   name: 'Keeper',
   module: 'groups/models/view-filter',
-  hash: 'f53df579f21454cfec8d266544b8beb16354cce301f363f6cfe6d8ad3ab0cced',
+  hash: $hashes['groups/models/view-filter.Keeper'],
   config: settingsOfKeeper.fields,
   phases: [],
   state: rulesOfKeeper.state,
@@ -588,7 +567,6 @@ function reactOfSurvivor(name: string): Reaction<SurvivorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:120 */
 function onStart(x: SurvivorWork): void {
   const { state } = x
   const view = state.kept
@@ -599,7 +577,6 @@ function onStart(x: SurvivorWork): void {
   }
 }
 
-/** spec/groups/models/view-filter.mu:126 */
 function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   const { state } = x
   if (!x.asked(0, event.kind === 'Installs')) return x.refuse(0) // no view was installed
@@ -609,7 +586,6 @@ function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   } else {}
 }
 
-/** spec/groups/models/view-filter.mu:130 */
 function onResetOfSurvivor(x: SurvivorWork): void {
   const { state } = x
   state.kept = x.wrote(2, null)
@@ -637,10 +613,7 @@ const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
   draft: (before, write) => produce<SurvivorState, Open<SurvivorState>>(before, write),
 }
 
-/**
- * A process that survives a crash of its node, and rejoins with its state when the node restarts.
- * (spec/groups/models/view-filter.mu:116)
- */
+/** A process that survives a crash of its node, and rejoins with its state when the node restarts. */
 export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   hears: Published | Reset,
   emits: Restarted | Returns,
@@ -649,7 +622,7 @@ export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   kind: 'machine',
   name: 'Survivor',
   module: 'groups/models/view-filter',
-  hash: 'fc5f9dc94a7129d5f70dc8d50fc47ff08c58c41f2552b14f14273ba85ff70c89',
+  hash: $hashes['groups/models/view-filter.Survivor'],
   config: settingsOfSurvivor.fields,
   phases: [],
   state: rulesOfSurvivor.state,
@@ -706,7 +679,6 @@ function reactOfPowerSwitch(name: string): Reaction<PowerSwitchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/view-filter.mu:309 */
 function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): void {
   if (event.kind === 'Evicts') {
     x.arm(power, 1000)
@@ -715,7 +687,6 @@ function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): voi
   }
 }
 
-/** spec/groups/models/view-filter.mu:315 */
 function onPower(x: PowerSwitchWork): void {
   x.emit(Restarted$({ kind: 'Restarted', group: '' }))
 }
@@ -735,7 +706,7 @@ const rulesOfPowerSwitch: Rules<PowerSwitchConfig, PowerSwitchState> = {
   draft: (before, write) => produce<PowerSwitchState, Open<PowerSwitchState>>(before, write),
 }
 
-/** Restarts an evicted process, as a power switch would. (spec/groups/models/view-filter.mu:307) */
+/** Restarts an evicted process, as a power switch would. */
 export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   hears: Published,
   emits: Restarted,
@@ -744,7 +715,7 @@ export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   kind: 'machine',
   name: 'PowerSwitch',
   module: 'groups/models/view-filter',
-  hash: 'c661a4b521d64641f0cb962dcd7cd29be274d14d8ba795aecd414748e61ec794',
+  hash: $hashes['groups/models/view-filter.PowerSwitch'],
   config: settingsOfPowerSwitch.fields,
   phases: [],
   state: rulesOfPowerSwitch.state,

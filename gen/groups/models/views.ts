@@ -29,6 +29,7 @@ import {
   type ViewSend,
   ViewSendShape,
 } from '../../groups/views.ts'
+import { $hashes } from '../../hashes.ts'
 import { type ViewId, ViewIdShape } from '../../totem/types.ts'
 
 /**
@@ -38,19 +39,15 @@ import { type ViewId, ViewIdShape } from '../../totem/types.ts'
 
 const file = 'spec/groups/models/views.mu'
 
-/** Inputs from the environment, one for each request of the client. (spec/groups/models/views.mu:13) */
+/** Inputs from the environment, one for each request of the client. */
 export type Come = Rec & { readonly kind: 'Come' }
 
-/** spec/groups/models/views.mu:14 */
 export type Depart = Rec & { readonly kind: 'Depart' }
 
-/** spec/groups/models/views.mu:15 */
 export type HangUp = Rec & { readonly kind: 'HangUp' }
 
-/** spec/groups/models/views.mu:16 */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** spec/groups/models/views.mu:17 */
 export type Resume = Rec & { readonly kind: 'Resume' }
 
 export const ComeShape: RecordShape = { kind: 'record', name: 'Come', tag: true, fields: [] }
@@ -108,33 +105,27 @@ function react(name: string): Reaction<AttendantWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/models/views.mu:24 */
 function onCome(x: AttendantWork): void {
   x.emit(ViewJoin$({ kind: 'ViewJoin', client: 1, group: 'g', view: null, opens: false }))
 }
 
-/** spec/groups/models/views.mu:25 */
 function onResume(x: AttendantWork): void {
   const { state } = x
   x.emit(ViewJoin$({ kind: 'ViewJoin', client: 1, group: 'g', view: state.known, opens: false }))
 }
 
-/** spec/groups/models/views.mu:26 */
 function onDepart(x: AttendantWork): void {
   x.emit(ViewLeave$({ kind: 'ViewLeave', client: 1 }))
 }
 
-/** spec/groups/models/views.mu:27 */
 function onHangUp(x: AttendantWork): void {
   x.emit(ViewFinalize$({ kind: 'ViewFinalize', client: 1 }))
 }
 
-/** spec/groups/models/views.mu:28 */
 function onSpeak(x: AttendantWork): void {
   x.emit(ViewSend$({ kind: 'ViewSend', client: 1, body: 'x', size: 1 }))
 }
 
-/** spec/groups/models/views.mu:29 */
 function onViewEvent(x: AttendantWork, { event }: ViewEvent): void {
   const { state } = x
   if (!x.asked(0, event.kind === 'Installs')) return x.refuse(0) // no view
@@ -164,10 +155,7 @@ const rules: Rules<AttendantConfig, AttendantState> = {
   draft: (before, write) => produce<AttendantState, Open<AttendantState>>(before, write),
 }
 
-/**
- * A client that joins without state, and may rejoin with its state after a leave.
- * (spec/groups/models/views.mu:20)
- */
+/** A client that joins without state, and may rejoin with its state after a leave. */
 export const Attendant: Machine<AttendantConfig, AttendantState, {
   hears: Come | Resume | Depart | HangUp | Speak | ViewEvent,
   emits: ViewJoin | ViewLeave | ViewFinalize | ViewSend,
@@ -176,7 +164,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'groups/models/views',
-  hash: 'f81cc8a3efdfb3281a6ae902a653b62c32a2bafcb082fe4d5c374f2bb5da6115',
+  hash: $hashes['groups/models/views.Attendant'],
   config: settings.fields,
   phases: [],
   state: rules.state,

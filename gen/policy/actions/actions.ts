@@ -31,10 +31,10 @@ import { markUnclean, mayFence, reachable } from '../../policy/unpack/remotes.ts
 const file = 'spec/policy/actions/actions.mu'
 const { int, itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
-/** The updated scheduler state, and the action that was found or created. (spec/policy/actions/actions.mu:20) */
+/** The updated scheduler state, and the action that was found or created. */
 export type Made = Rec & { readonly work: Work_; readonly action: number }
 
-/** The resource and task at one end of an ordering. (spec/policy/actions/actions.mu:261) */
+/** The resource and task at one end of an ordering. */
 export type Subject = Rec & { readonly resource: number | null; readonly task: Task }
 
 export const MadeShape: RecordShape = {
@@ -95,35 +95,27 @@ export const plainKeys: SortedMap<Task, Key> = mapOf<Task, Key>(
   frequent.items.map(task => [task, Key$({ task, interval: 0, about: null, moment: '' })] as const),
 )
 
-/** spec/policy/actions/actions.mu:16 */
 export function matchesKey(action: Action, key: Key, node: number | null): boolean {
   return action.key.task === key.task && (node === null || action.host === node) && same(action.key, key)
 }
 
-/** The key of a task that does not recur. (spec/policy/actions/actions.mu:23) */
+/** The key of a task that does not recur. */
 export function taskKey(task: Task): Key {
   return get(plainKeys, task) ?? alter(valueAt(plainKeys, 'Monitor', '23:61'), { task })
 }
 
-/** spec/policy/actions/actions.mu:24 */
 export function monitorKey(interval: number): Key {
   return Key$({ task: 'Monitor', interval, about: null, moment: '' })
 }
 
-/**
- * The actions of a resource with this key, oldest first. A `node` of None matches any node.
- * (spec/policy/actions/actions.mu:28)
- */
+/** The actions of a resource with this key, oldest first. A `node` of None matches any node. */
 export function findActions(work: Work_, r: number, key: Key, node: number | null): List<number> {
   return new List<number>(
     itemAt(work.acts, r, '29:15').items.filter(a => matchesKey(itemAt(work.actions, a, '29:56'), key, node)),
   )
 }
 
-/**
- * The newest action of a resource with this task. A `node` of None matches any node.
- * (spec/policy/actions/actions.mu:32)
- */
+/** The newest action of a resource with this task. A `node` of None matches any node. */
 export function latestAction(work: Work_, r: number, task: Task, node: number | null): number | null {
   const all = itemAt(work.acts, r, '33:13')
   let at2: number = size(all) - 1
@@ -136,7 +128,6 @@ export function latestAction(work: Work_, r: number, task: Task, node: number | 
   return at2 < 0 ? null : itemAt(all, at2, '38:40')
 }
 
-/** spec/policy/actions/actions.mu:41 */
 export function matchesTask(action: Action, task: Task, node: number | null): boolean {
   return action.task === task && (node === null || action.host === node)
 }
@@ -144,7 +135,6 @@ export function matchesTask(action: Action, task: Task, node: number | null): bo
 /**
  * Finds or creates the action of a resource with this key on a node. It becomes required as soon as one caller does not pass
  * `optional`, except that non-recurring actions of an unmanaged resource are optional.
- * (spec/policy/actions/actions.mu:46)
  */
 export function ensureAction(given2: Work_, r: number, key: Key, node: number | null, optional: boolean): Made {
   const same2 = new List<number>(
@@ -179,7 +169,7 @@ export function ensureAction(given2: Work_, r: number, key: Key, node: number | 
   return Made$({ work: updateRunnable(work, a2), action: a2 })
 }
 
-/** Appends a new action, without looking for an existing one. (spec/policy/actions/actions.mu:70) */
+/** Appends a new action, without looking for an existing one. */
 export function appendAction(given2: Work_, r: number | null, key: Key, node: number | null, optional: boolean): Work_ {
   const a = size(given2.actions)
   const action = Action$({
@@ -219,7 +209,7 @@ export function appendAction(given2: Work_, r: number | null, key: Key, node: nu
 
 /**
  * Updates whether an action is runnable, from its node's state and from quorum. A node on which a managed resource must be
- * stopped but which is unreachable is marked for fencing. (spec/policy/actions/actions.mu:108)
+ * stopped but which is unreachable is marked for fencing.
  */
 export function updateRunnable(work: Work_, a: number): Work_ {
   let work2: Work_ = work
@@ -265,7 +255,7 @@ export function updateRunnable(work: Work_, a: number): Work_ {
   return work2
 }
 
-/** Applies no-quorum-policy to an action that requires quorum or fencing. (spec/policy/actions/actions.mu:136) */
+/** Applies no-quorum-policy to an action that requires quorum or fencing. */
 export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
   let work2: Work_ = work
   const resource = itemAt(work2.resources, r, '137:18')
@@ -316,17 +306,14 @@ export function applyQuorumPolicy(work: Work_, a: number, r: number): Work_ {
   return work2
 }
 
-/**
- * Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node.
- * (spec/policy/actions/actions.mu:158)
- */
+/** Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node. */
 export function active(work: Work_, resource: Resource): boolean {
   return resource.active.items.some(
     h => itemAt(work.hosts, h, '159:32').unclean || itemAt(work.hosts, h, '159:57').online || !resource.managed
   )
 }
 
-/** Finds or creates a pseudo-action of a group, clone or bundle. (spec/policy/actions/actions.mu:162) */
+/** Finds or creates a pseudo-action of a group, clone or bundle. */
 export function ensurePseudoAction(given2: Work_, r: number, task: Task, optional: boolean, runnable: boolean): Made {
   const made = ensureAction(given2, r, taskKey(task), null, optional)
   let work: Work_ = made.work
@@ -343,15 +330,11 @@ export function ensurePseudoAction(given2: Work_, r: number, task: Task, optiona
   return Made$({ work, action: made.action })
 }
 
-/** spec/policy/actions/actions.mu:170 */
 export function findNodeAction(work: Work_, key: Key, node: number | null): number | null {
   return get(work.events, Event$({ host: node, key }))
 }
 
-/**
- * Finds or creates a node's load_stopped pseudo-action, which is always required.
- * (spec/policy/actions/actions.mu:174)
- */
+/** Finds or creates a node's load_stopped pseudo-action, which is always required. */
 export function ensureLoadStopped(given2: Work_, h: number): Made {
   const known = findNodeAction(given2, taskKey('Unloaded'), h)
   const a = known ?? size(given2.actions)
@@ -365,10 +348,7 @@ export function ensureLoadStopped(given2: Work_, h: number): Made {
   return Made$({ work, action: a })
 }
 
-/**
- * Finds or creates the fencing action of a node. It is required if the node can be fenced.
- * (spec/policy/actions/actions.mu:184)
- */
+/** Finds or creates the fencing action of a node. It is required if the node can be fenced. */
 export function ensureFencing(given2: Work_, h: number): Made {
   let work: Work_ = given2
   const known = findNodeAction(work, taskKey('Fence'), h)
@@ -394,7 +374,7 @@ export function ensureFencing(given2: Work_, h: number): Made {
   return Made$({ work, action: a })
 }
 
-/** Sets the reason of an action, replacing any earlier one. (spec/policy/actions/actions.mu:197) */
+/** Sets the reason of an action, replacing any earlier one. */
 export function setReason(made: Made, cause: Cause): Work_ {
   let work: Work_ = made.work
   const key = made.action
@@ -404,10 +384,7 @@ export function setReason(made: Made, cause: Cause): Work_ {
   return work
 }
 
-/**
- * Adds an ordering relation between two actions, unless they already have one with any of these flags.
- * (spec/policy/actions/actions.mu:206)
- */
+/** Adds an ordering relation between two actions, unless they already have one with any of these flags. */
 export function relate(given2: Work_, first2: number, next: number, orderFlags: SortedSet<Bond>): Work_ {
   const fewer = size(itemAt(given2.after, first2, '208:23')) < size(itemAt(given2.before, next, '208:50'))
     ? itemAt(given2.after, first2, '208:75')
@@ -434,7 +411,6 @@ export function relate(given2: Work_, first2: number, next: number, orderFlags: 
 
 /**
  * Records an ordering for later expansion. If the second resource can migrate, matching orderings for its migration are added.
- * (spec/policy/actions/actions.mu:229)
  */
 export function addOrdering(given2: Work_, first2: End, next: End, orderFlags: SortedSet<Bond>): Work_ {
   return nested(
@@ -468,7 +444,7 @@ export function addOrdering(given2: Work_, first2: End, next: End, orderFlags: S
   )
 }
 
-/** Orders `task` of resource `r` before task `next` of resource `s`. (spec/policy/actions/actions.mu:251) */
+/** Orders `task` of resource `r` before task `next` of resource `s`. */
 export function orderTasks(
   work: Work_,
   r: number,
@@ -490,7 +466,6 @@ export function orderTasks(
   )
 }
 
-/** spec/policy/actions/actions.mu:263 */
 export function subject(work: Work_, end: End): Subject {
   if (end.kind === 'Done') {
     const { action: a } = end
@@ -503,7 +478,7 @@ export function subject(work: Work_, end: End): Subject {
   return Subject$({ resource: r, task: key.task })
 }
 
-/** Whether `s` is an ancestor of `r`. (spec/policy/actions/actions.mu:269) */
+/** Whether `s` is an ancestor of `r`. */
 export function hasAncestor(work: Work_, r: number, s: number): boolean {
   return nested(
     () => {
@@ -515,10 +490,7 @@ export function hasAncestor(work: Work_, r: number, s: number): boolean {
   )
 }
 
-/**
- * Extends an ordering of starts or stops to the migrate_to and migrate_from actions that may replace them.
- * (spec/policy/actions/actions.mu:275)
- */
+/** Extends an ordering of starts or stops to the migrate_to and migrate_from actions that may replace them. */
 export function orderMigrations(work: Work_, r: number, task: Task, s: number, next: Task): Work_ {
   return nested(
     () => {

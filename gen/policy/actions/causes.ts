@@ -8,7 +8,6 @@ import type { Rec } from '../../../src/core/value.ts'
  * "due to" and "because" texts in the transition summary of crm_simulate.
  */
 
-/** spec/policy/actions/causes.mu:4 */
 export type Cause =
   | Rec & { readonly kind: 'ByRequired'; readonly action: number }
   | Rec & { readonly kind: 'ByUnrunnable'; readonly action: number }

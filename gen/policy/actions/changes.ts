@@ -32,15 +32,12 @@ import { type Reading_, expiryOf } from '../../policy/unpack/operations.ts'
 const file = 'spec/policy/actions/changes.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
-/**
- * How a recorded digest compares with the digest of the current parameters.
- * (spec/policy/actions/changes.mu:16)
- */
+/** How a recorded digest compares with the digest of the current parameters. */
 export type Match = 'Missing' | 'Equal' | 'Other'
 
 /**
  * The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`secure`), which omits private
- * parameters. (spec/policy/actions/changes.mu:19)
+ * parameters.
  */
 export type Digests = Rec & { readonly all: Match; readonly restart: Match; readonly open: Match }
 
@@ -72,7 +69,6 @@ const Bond$After$Cancels = setOf<Bond>(['After', 'Cancels'])
 
 /**
  * Classifies a change; `Secret`: only private parameters differ. With `own`, the operation has its own parameters, so it cannot reload.
- * (spec/policy/actions/changes.mu:22)
  */
 export function changeOf(digests: Digests, own: boolean): Change {
   if (digests.restart !== 'Other' && digests.all === 'Equal') {
@@ -90,7 +86,7 @@ export function changeOf(digests: Digests, own: boolean): Change {
   return own || digests.restart === 'Missing' ? 'Restarting' : 'Reloadable'
 }
 
-/** Checks the history on every node that is available or in maintenance. (spec/policy/actions/changes.mu:31) */
+/** Checks the history on every node that is available or in maintenance. */
 export function handleDefinitionChanges(work: Work_): Work_ {
   let work2: Work_ = work
   for (const h of indices(work2.cib.nodes).items) {
@@ -122,13 +118,11 @@ export function handleDefinitionChanges(work: Work_): Work_ {
 
 /**
  * Whether a primitive is recorded in history under this instance number. A `renamed` instance is recorded under its `alias`.
- * (spec/policy/actions/changes.mu:51)
  */
 export function hasHistoryNumber(resource: Resource, number2: number | null): boolean {
   return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
 }
 
-/** spec/policy/actions/changes.mu:54 */
 export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
   return entry.class !== history.class || entry.provider !== history.provider || entry.type !== history.type
 }
@@ -136,7 +130,6 @@ export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
 /**
  * Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
  * resource with a changed agent is restarted. The operations since the last start are then checked one by one.
- * (spec/policy/actions/changes.mu:59)
  */
 export function checkHistory(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
@@ -188,10 +181,7 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
   return work2
 }
 
-/**
- * Schedules the deletion of a resource's history on a node, after its stop and before its start.
- * (spec/policy/actions/changes.mu:98)
- */
+/** Schedules the deletion of a resource's history on a node, after its stop and before its start. */
 export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Work_ {
   if (itemAt(given2.resources, r, '99:6').failed ||
     itemAt(given2.hosts, h, '99:35').unclean ||
@@ -204,7 +194,7 @@ export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Wo
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:108)
+ * parameters are handled by `handleParameterChange`.
  */
 export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   const resource = itemAt(given2.resources, r, '109:18')
@@ -231,7 +221,6 @@ export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Wor
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/actions/changes.mu:136)
  */
 export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
   return unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count === 0
@@ -239,7 +228,7 @@ export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
     : ensureAction(work, r, taskKey('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:141) */
+/** Cancels a recurring monitor, after any stop of its resource. */
 export function cancelAfterStop(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return addOrdering(
@@ -250,7 +239,7 @@ export function cancelAfterStop(given2: Work_, r: number, h: number, interval: n
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:147) */
+/** Schedules clearing of the fail counts of orphaned resources. */
 export function clearOrphanFailCounts(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.stopRemoved) {
@@ -277,7 +266,6 @@ export function clearOrphanFailCounts(work: Work_): Work_ {
 
 /**
  * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded or restarted.
- * (spec/policy/actions/changes.mu:162)
  */
 export function handleParameterChange(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -292,7 +280,7 @@ export function handleParameterChange(given2: Work_, r: number, h: number, o: Ou
   return reloadOrRestart(given2, r, h, o.parameters)
 }
 
-/** A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:173) */
+/** A changed fence device also causes unfencing. */
 export function reloadOrRestart(given2: Work_, r: number, h: number, change: Change): Work_ {
   const reloads = change === 'Reloadable'
   const work = itemAt(given2.resources, r, '175:17').device
@@ -305,7 +293,6 @@ export function reloadOrRestart(given2: Work_, r: number, h: number, change: Cha
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
- * (spec/policy/actions/changes.mu:182)
  */
 export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
   const resource = itemAt(given2.resources, r, '183:18')

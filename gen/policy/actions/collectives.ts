@@ -20,10 +20,7 @@ import { cloneIn, instancesIn } from '../../policy/unpack/replicas.ts'
 const file = 'spec/policy/actions/collectives.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-/**
- * A summary of the required actions of a collective's instances. `runs` means that one is currently active.
- * (spec/policy/actions/collectives.mu:61)
- */
+/** A summary of the required actions of a collective's instances. `runs` means that one is currently active. */
 export type Doings = Rec & {
   readonly starts: boolean
   readonly stops: boolean
@@ -49,7 +46,6 @@ export const DoingsShape: RecordShape = {
 
 const Doings$ = maker<Doings>('starts', 'stops', 'restarts', 'runs', 'promotes', 'demotes')
 
-/** spec/policy/actions/collectives.mu:12 */
 export function scheduleActions(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of work2.top.items) {
@@ -58,7 +54,6 @@ export function scheduleActions(work: Work_): Work_ {
   return work2
 }
 
-/** spec/policy/actions/collectives.mu:16 */
 export function scheduleResource(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -82,7 +77,6 @@ export function scheduleResource(work: Work_, r: number): Work_ {
   )
 }
 
-/** spec/policy/actions/collectives.mu:30 */
 export function scheduleGroup(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   for (const task of List.of<Task>('Start', 'Running', 'Stop', 'Stopped').items) {
@@ -96,7 +90,6 @@ export function scheduleGroup(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** spec/policy/actions/collectives.mu:41 */
 export function scheduleBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -136,7 +129,6 @@ export function scheduleBundle(work: Work_, r: number): Work_ {
   )
 }
 
-/** spec/policy/actions/collectives.mu:70 */
 export function actionSummary(work: Work_, r: number): Doings {
   return nested(
     () => {
@@ -157,7 +149,6 @@ export function actionSummary(work: Work_, r: number): Doings {
   )
 }
 
-/** spec/policy/actions/collectives.mu:83 */
 export function primitiveSummary(work: Work_, r: number): Doings {
   const needed = new List<Action>(
     itemAt(work.acts, r, '84:42').items.filter(a => !itemAt(work.actions, a, '84:76').optional).map(
@@ -178,7 +169,7 @@ export function primitiveSummary(work: Work_, r: number): Doings {
 
 /**
  * Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
- * notifications. The stop is migratable unless an instance restarts. (spec/policy/actions/collectives.mu:99)
+ * notifications. The stop is migratable unless an instance restarts.
  */
 export function scheduleClone(given2: Work_, r: number): Work_ {
   const d = actionSummary(given2, r)
@@ -215,10 +206,7 @@ export function scheduleClone(given2: Work_, r: number): Work_ {
   return itemAt(work.resources, r, '115:13').promotable ? schedulePromotable(work, r, d) : work
 }
 
-/**
- * Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities.
- * (spec/policy/actions/collectives.mu:119)
- */
+/** Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities. */
 export function schedulePromotable(given2: Work_, r: number, d: Doings): Work_ {
   const promote = ensurePseudoAction(given2, r, 'Promote', !d.promotes, true)
   const promoted = ensurePseudoAction(promote.work, r, 'Promoted', !d.promotes, true)

@@ -38,15 +38,11 @@ const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 const Bond$OnlyOrder = setOf<Bond>(['OnlyOrder'])
 const Bond$After$OnlyOrder = setOf<Bond>(['After', 'OnlyOrder'])
 
-/** spec/policy/actions/fencing.mu:10 */
 export function anyManaged(work: Work_): boolean {
   return work.resources.items.some(r => r.managed)
 }
 
-/**
- * Schedules all fencing and shutdowns. No node is fenced unless some resource is managed.
- * (spec/policy/actions/fencing.mu:13)
- */
+/** Schedules all fencing and shutdowns. No node is fenced unless some resource is managed. */
 export function scheduleFencingAndShutdowns(work: Work_): Work_ {
   let work2: Work_ = work
   let fencing: List<number> = List.of<number>()
@@ -116,10 +112,7 @@ export function scheduleFencingAndShutdowns(work: Work_): Work_ {
   return work2
 }
 
-/**
- * With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced.
- * (spec/policy/actions/fencing.mu:55)
- */
+/** With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced. */
 export function orderBeforeReconnect(given2: Work_, fencing: number, h: number): Work_ {
   const c = itemAt(given2.hosts, h, '55:94').connection
   if (c !== null) {
@@ -140,7 +133,6 @@ export function orderBeforeReconnect(given2: Work_, fencing: number, h: number):
 /**
  * Whether priority-fencing-delay applies to fencing `h`: it has left the membership, this partition has no majority, and `h` has
  * the highest total resource priority. The delay lets `h` win a fencing race.
- * (spec/policy/actions/fencing.mu:63)
  */
 export function needsPriorityDelay(work: Work_, h: number): boolean {
   if (work.options.priorityDelay === 0 ||
@@ -159,7 +151,7 @@ export function needsPriorityDelay(work: Work_, h: number): boolean {
 
 /**
  * Fences a guest node that must be reset. The fencing is a pseudo-action that follows the stop of its container, or the fencing
- * of the container's node. (spec/policy/actions/fencing.mu:75)
+ * of the container's node.
  */
 export function fenceGuest(given2: Work_, h: number): Work_ {
   const c = containerOf(given2, h) ?? 0
@@ -204,7 +196,7 @@ export function fenceGuest(given2: Work_, h: number): Work_ {
 
 /**
  * Makes the stops on a node required, and orders them before its shutdown. Resources in maintenance are left running, as are
- * unmanaged ones that are not blocked. (spec/policy/actions/fencing.mu:100)
+ * unmanaged ones that are not blocked.
  */
 export function orderStopsBeforeShutdown(given2: Work_, shutdown: number, h: number): Work_ {
   let work: Work_ = given2
@@ -244,10 +236,7 @@ export function orderStopsBeforeShutdown(given2: Work_, shutdown: number, h: num
   return work
 }
 
-/**
- * Orders the actions of all managed primitives relative to the fencing of a node.
- * (spec/policy/actions/fencing.mu:116)
- */
+/** Orders the actions of all managed primitives relative to the fencing of a node. */
 export function orderAroundFencing(given2: Work_, fencing: number, h: number): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
@@ -260,7 +249,7 @@ export function orderAroundFencing(given2: Work_, fencing: number, h: number): W
 
 /**
  * Orders after the fencing all actions that require fencing. A start that requires only quorum also waits if the resource is
- * allowed on the fenced node and its state there is unknown. (spec/policy/actions/fencing.mu:128)
+ * allowed on the fenced node and its state there is unknown.
  */
 export function orderStartsAfterFencing(work: Work_, r: number, fencing: number, h: number): Work_ {
   let work2: Work_ = work
@@ -285,10 +274,7 @@ export function orderStartsAfterFencing(work: Work_, r: number, fencing: number,
   return work2
 }
 
-/**
- * Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them.
- * (spec/policy/actions/fencing.mu:146)
- */
+/** Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them. */
 export function implyStopsByFencing(work: Work_, r: number, fencing: number, h: number): Work_ {
   let work2: Work_ = work
   const bundled = itemAt(work2.resources, r, '148:17').bundle !== null

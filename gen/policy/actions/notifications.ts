@@ -21,18 +21,12 @@ const Key$ = maker<Key>('task', 'interval', 'about', 'moment')
 const Bond$After = setOf<Bond>(['After'])
 const Bond$Implies = setOf<Bond>(['Implies'])
 
-/**
- * The key of a notification action. `moment` is pre, confirmed-pre, post or confirmed-post.
- * (spec/policy/actions/notifications.mu:10)
- */
+/** The key of a notification action. `moment` is pre, confirmed-pre, post or confirmed-post. */
 export function notifyKey(task: Task, moment: string): Key {
   return Key$({ task: moment === 'pre' || moment === 'post' ? 'Notify' : 'Notified', interval: 0, about: task, moment })
 }
 
-/**
- * The pseudo-action that marks the completion of a task, such as `Running` for `Start`.
- * (spec/policy/actions/notifications.mu:19)
- */
+/** The pseudo-action that marks the completion of a task, such as `Running` for `Start`. */
 export function completionOf(task: Task): Task {
   if (task === 'Start') return 'Running'
   if (task === 'Stop') return 'Stopped'
@@ -41,10 +35,7 @@ export function completionOf(task: Task): Task {
   return task
 }
 
-/**
- * Creates a notification pseudo-action, which is optional if the action `trigger` is.
- * (spec/policy/actions/notifications.mu:28)
- */
+/** Creates a notification pseudo-action, which is optional if the action `trigger` is. */
 export function addNotifyPseudoAction(given2: Work_, r: number, key: Key, trigger: number): Work_ {
   const made = ensureAction(given2, r, key, null, itemAt(given2.actions, trigger, '29:48').optional)
   let work: Work_ = made.work
@@ -59,14 +50,12 @@ export function addNotifyPseudoAction(given2: Work_, r: number, key: Key, trigge
   return work
 }
 
-/** spec/policy/actions/notifications.mu:36 */
 export function findAction(work: Work_, r: number, key: Key): number | null {
   return first(findActions(work, r, key, null))
 }
 
 /**
  * Creates a task's notification pseudo-actions: pre and confirmed-pre before the action `begin`, post and confirmed-post after `end`.
- * (spec/policy/actions/notifications.mu:39)
  */
 export function addNotifyPseudoActions(
   work: Work_,
@@ -132,10 +121,7 @@ export function addNotifyPseudoActions(
   return work2
 }
 
-/**
- * Orders the confirmed-post notification of one task before the pre notification of the next.
- * (spec/policy/actions/notifications.mu:73)
- */
+/** Orders the confirmed-post notification of one task before the pre notification of the next. */
 export function orderNotifications(work: Work_, r: number, before2: Task, next: Task): Work_ {
   const a = findAction(work, r, notifyKey(completionOf(before2), 'confirmed-post'))
   if (a !== null) {
@@ -148,7 +134,6 @@ export function orderNotifications(work: Work_, r: number, before2: Task, next: 
 
 /**
  * Notifies the clone's instances after fencing has implied the stop of `r`. The post pseudo-actions belong to `r`, not to the clone.
- * (spec/policy/actions/notifications.mu:87)
  */
 export function notifyAfterFencing(given2: Work_, r: number, fencing: number): Work_ {
   let work: Work_ = addNotifyPseudoActions(given2, r, 'Stop', null, fencing)
@@ -158,10 +143,7 @@ export function notifyAfterFencing(given2: Work_, r: number, fencing: number): W
   return work
 }
 
-/**
- * Schedules the notify actions of the instances of every clone with notify=true.
- * (spec/policy/actions/notifications.mu:96)
- */
+/** Schedules the notify actions of the instances of every clone with notify=true. */
 export function scheduleNotifications(work: Work_): Work_ {
   let work2: Work_ = work
   for (const top of work2.top.items) {
@@ -180,7 +162,7 @@ export function scheduleNotifications(work: Work_): Work_ {
   return work2
 }
 
-/** The primitives within a resource. (spec/policy/actions/notifications.mu:113) */
+/** The primitives within a resource. */
 export function primitivesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
@@ -197,15 +179,11 @@ export function primitivesOf(work: Work_, r: number): List<number> {
   )
 }
 
-/**
- * Whether a resource will perform a task. A stop on an unclean node counts although it is unrunnable.
- * (spec/policy/actions/notifications.mu:121)
- */
+/** Whether a resource will perform a task. A stop on an unclean node counts although it is unrunnable. */
 export function willPerform(work: Work_, r: number, task: Task): boolean {
   return itemAt(work.acts, r, '122:15').items.some(a => isPerformed(work, a, task))
 }
 
-/** spec/policy/actions/notifications.mu:124 */
 export function isPerformed(work: Work_, a: number, task: Task): boolean {
   const action = itemAt(work.actions, a, '125:16')
   return action.task === task &&
@@ -216,10 +194,7 @@ export function isPerformed(work: Work_, a: number, task: Task): boolean {
     )
 }
 
-/**
- * Makes the notification pseudo-actions of a clone's `trigger` required or unrunnable if that action is.
- * (spec/policy/actions/notifications.mu:136)
- */
+/** Makes the notification pseudo-actions of a clone's `trigger` required or unrunnable if that action is. */
 export function copyTriggerFlags(given2: Work_, clone: number, trigger: Task, about: Task, moment: string): Work_ {
   let work: Work_ = given2
   const e = latestAction(given2, clone, trigger, null)
@@ -253,10 +228,7 @@ export function copyTriggerFlags(given2: Work_, clone: number, trigger: Task, ab
   return work
 }
 
-/**
- * Schedules the notifications of one task of a clone. They are required if any instance performs the task.
- * (spec/policy/actions/notifications.mu:150)
- */
+/** Schedules the notifications of one task of a clone. They are required if any instance performs the task. */
 export function notifyClone(given2: Work_, clone: number, task: Task, begin: Task | null, end: Task): Work_ {
   let work: Work_ = copyTriggerFlags(copyTriggerFlags(given2, clone, task, task, 'pre'), clone, end, end, 'post')
   const all = primitivesOf(work, clone)
@@ -286,7 +258,7 @@ export function notifyClone(given2: Work_, clone: number, task: Task, begin: Tas
 
 /**
  * Schedules the notifications of one primitive: on its active nodes for stop and demote, and otherwise on its assigned node. An
- * instance that stops gets no post-stop notification. (spec/policy/actions/notifications.mu:173)
+ * instance that stops gets no post-stop notification.
  */
 export function notifyInstance(work: Work_, clone: number, r: number, task: Task, end: Task): Work_ {
   let work2: Work_ = work
@@ -313,7 +285,6 @@ export function notifyInstance(work: Work_, clone: number, r: number, task: Task
 
 /**
  * Whether `r` is to start on a remote or guest node whose connection cannot start, so that it cannot be notified.
- * (spec/policy/actions/notifications.mu:202)
  */
 export function blockedByConnection(work: Work_, r: number, h: number): boolean {
   const c = itemAt(work.hosts, h, '202:76').connection
@@ -331,7 +302,6 @@ export function blockedByConnection(work: Work_, r: number, h: number): boolean 
 
 /**
  * Schedules the notifications of a start or promotion. An instance that is itself starting gets no pre-start notification.
- * (spec/policy/actions/notifications.mu:211)
  */
 export function notifyStartOrPromote(given2: Work_, clone: number, r: number, h: number, task: Task, end: Task): Work_ {
   const alreadyStarted: boolean = given(
@@ -349,7 +319,7 @@ export function notifyStartOrPromote(given2: Work_, clone: number, r: number, h:
 
 /**
  * Schedules one notify action on `h`, between the pseudo-actions `triggerKey` and `confirmKey`. Recurring monitors wait for the
- * confirmation of a post notification. (spec/policy/actions/notifications.mu:226)
+ * confirmation of a post notification.
  */
 export function addNotifyAction(
   work: Work_,

@@ -40,7 +40,6 @@ const Bond$After$Migrates$Else = setOf<Bond>(['After', 'Migrates', 'Else'])
 
 /**
  * Schedules all actions of a primitive: stops for dangling migrations, a restart, role changes, monitors and a migration.
- * (spec/policy/actions/primitives.mu:15)
  */
 export function schedulePrimitive(work: Work_, r: number): Work_ {
   let work2: Work_ = work
@@ -142,13 +141,12 @@ export function schedulePrimitive(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** Whether multiple-active asks for a restart. (spec/policy/actions/primitives.mu:84) */
+/** Whether multiple-active asks for a restart. */
 export function restartsIfMultiplyActive(meta: SortedMap<string, Value>): boolean {
   const policy = textValue(meta, 'multiple-active', 'stop_start')
   return policy === 'stop_start' || policy === 'stop_unexpected'
 }
 
-/** spec/policy/actions/primitives.mu:89 */
 export function mayMigrate(work: Work_, r: number, from2: number): boolean {
   const resource = itemAt(work.resources, r, '90:18')
   return resource.migratable &&
@@ -163,7 +161,6 @@ export function mayMigrate(work: Work_, r: number, from2: number): boolean {
  * Schedules a restart: down to Stopped and, unless the next role is lower or the resource is blocked, back to the current role. Its
  * actions are optional unless `required`, so that orderings can require them later. With `promotes`, the promotion is required even
  * if the rest is optional. Nothing is demoted or stopped on the node `spared`, and a start or promotion there is a pseudo-action.
- * (spec/policy/actions/primitives.mu:106)
  */
 export function scheduleRestart(
   work: Work_,
@@ -200,10 +197,7 @@ export function scheduleRestart(
   return work2
 }
 
-/**
- * Schedules the required actions that lead from the current role to the next.
- * (spec/policy/actions/primitives.mu:123)
- */
+/** Schedules the required actions that lead from the current role to the next. */
 export function scheduleRoleChange(given2: Work_, r: number): Work_ {
   const resource = itemAt(given2.resources, r, '124:18')
   const from2 = Math.max(stopped, resource.role)
@@ -225,16 +219,13 @@ export function scheduleRoleChange(given2: Work_, r: number): Work_ {
   return from2 === started && next === unpromoted ? given2 : scheduleStopThenStart(given2, r, next)
 }
 
-/** Schedules a stop, followed by a start if the next role is Started. (spec/policy/actions/primitives.mu:141) */
+/** Schedules a stop, followed by a start if the next role is Started. */
 export function scheduleStopThenStart(given2: Work_, r: number, next: number): Work_ {
   const down = scheduleStop(given2, r, false, null)
   return next === started ? scheduleStart(down, r, false) : down
 }
 
-/**
- * Schedules a stop on every active node, except `spared` and the target of a partial migration that continues.
- * (spec/policy/actions/primitives.mu:147)
- */
+/** Schedules a stop on every active node, except `spared` and the target of a partial migration that continues. */
 export function scheduleStop(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work2: Work_ = work
   const resource = itemAt(work2.resources, r, '148:18')
@@ -265,10 +256,7 @@ export function scheduleStop(work: Work_, r: number, optional: boolean, spared: 
   return work2
 }
 
-/**
- * Schedules a start on the assigned node. An unrunnable start is not made required.
- * (spec/policy/actions/primitives.mu:167)
- */
+/** Schedules a start on the assigned node. An unrunnable start is not made required. */
 export function scheduleStart(given2: Work_, r: number, optional: boolean): Work_ {
   const made = ensureAction(given2, r, taskKey('Start'), itemAt(given2.resources, r, '168:53').place, true)
   let work: Work_ = orderAfterUnfencing(made.work, r, made.action, 'Implies')
@@ -281,7 +269,6 @@ export function scheduleStart(given2: Work_, r: number, optional: boolean): Work
   return work
 }
 
-/** spec/policy/actions/primitives.mu:176 */
 export function scheduleDemote(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
   let work2: Work_ = work
   for (const h of itemAt(work2.resources, r, '177:12').active.items) {
@@ -294,7 +281,6 @@ export function scheduleDemote(work: Work_, r: number, optional: boolean, spared
 
 /**
  * Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.
- * (spec/policy/actions/primitives.mu:183)
  */
 export function schedulePromote(given2: Work_, r: number, optional: boolean): Work_ {
   const assignedNode = itemAt(given2.resources, r, '184:22').place
@@ -313,7 +299,6 @@ export function schedulePromote(given2: Work_, r: number, optional: boolean): Wo
 
 /**
  * Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
- * (spec/policy/actions/primitives.mu:197)
  */
 export function scheduleMigration(given2: Work_, r: number, from2: number): Work_ {
   const assignedNode = itemAt(given2.resources, r, '198:22').place

@@ -46,7 +46,7 @@ const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 
 /**
  * Schedules all probes, after restoring the instances of clones to their original order. An offline remote node with an
- * unrecoverable connection is marked for fencing. (spec/policy/actions/probes.mu:16)
+ * unrecoverable connection is marked for fencing.
  */
 export function scheduleProbes(work: Work_): Work_ {
   let work2: Work_ = work
@@ -88,7 +88,6 @@ export function scheduleProbes(work: Work_): Work_ {
 
 /**
  * The nodes on which an anonymous clone of primitives needs no further probe. This avoids searching all instances for each node.
- * (spec/policy/actions/probes.mu:38)
  */
 export function nodesAlreadyProbed(work: Work_, r: number): SortedSet<number> {
   const clone = itemAt(work.resources, r, '39:15')
@@ -105,7 +104,6 @@ export function nodesAlreadyProbed(work: Work_, r: number): SortedSet<number> {
   return only(nodes, h => !clone.exclusive || get(clone.discovery, h) === 'Exclusive')
 }
 
-/** spec/policy/actions/probes.mu:49 */
 export function knownEverywhere(work: Work_, r: number): boolean {
   return nested(
     () => {
@@ -120,7 +118,7 @@ export function knownEverywhere(work: Work_, r: number): boolean {
 
 /**
  * Whether resource-discovery-enabled=false disables probes on a node. It applies to guests, and to remote nodes if fencing is
- * enabled. (spec/policy/actions/probes.mu:57)
+ * enabled.
  */
 export function discoveryDisabled(work: Work_, h: number): boolean {
   const node = itemAt(work.hosts, h, '58:14')
@@ -129,7 +127,7 @@ export function discoveryDisabled(work: Work_, h: number): boolean {
     !boolValue(node.attributes, 'resource-discovery-enabled', true)
 }
 
-/** Schedules the probes of a resource and its members on one node. (spec/policy/actions/probes.mu:66) */
+/** Schedules the probes of a resource and its members on one node. */
 export function probe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
@@ -167,7 +165,6 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
   )
 }
 
-/** spec/policy/actions/probes.mu:86 */
 export function probeBundle(work: Work_, bundle: number, h: number): Work_ {
   return nested(
     () => {
@@ -203,7 +200,6 @@ export function probeBundle(work: Work_, bundle: number, h: number): Work_ {
 
 /**
  * If only one replica may run per node, orders the probe of a container before the starts of the others on that node.
- * (spec/policy/actions/probes.mu:98)
  */
 export function orderProbeBeforeReplicas(given2: Work_, bundle: number, container: number, h: number): Work_ {
   if (cloneNodeMax(given2, bundle) > 1 || size(findActions(given2, container, taskKey('Monitor'), h)) === 0) {
@@ -218,10 +214,7 @@ export function orderProbeBeforeReplicas(given2: Work_, bundle: number, containe
   return work
 }
 
-/**
- * Orders the probe of a replica's connection after the start of its container.
- * (spec/policy/actions/probes.mu:112)
- */
+/** Orders the probe of a replica's connection after the start of its container. */
 export function orderProbeAfterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of findActions(given2, connection, taskKey('Monitor'), h).items) {
@@ -237,7 +230,6 @@ export function orderProbeAfterContainer(given2: Work_, container: number, conne
 
 /**
  * The one instance of an anonymous clone to probe on a node: one already probed there, one assigned there, or the first.
- * (spec/policy/actions/probes.mu:126)
  */
 export function anyInstance(work: Work_, clone: number, h: number): number {
   const all = itemAt(work.resources, clone, '127:13').members
@@ -247,7 +239,6 @@ export function anyInstance(work: Work_, clone: number, h: number): number {
     itemAt(all, 0, '129:86')
 }
 
-/** spec/policy/actions/probes.mu:132 */
 export function probedOn(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
@@ -261,7 +252,6 @@ export function probedOn(work: Work_, r: number, h: number): boolean {
 
 /**
  * Whether a primitive needs no probe on a node, because its state is known, it cannot run there, or discovery is disabled.
- * (spec/policy/actions/probes.mu:137)
  */
 export function needsNoProbe(work: Work_, r: number, h: number): boolean {
   const resource = itemAt(work.resources, r, '138:18')
@@ -284,7 +274,7 @@ export function needsNoProbe(work: Work_, r: number, h: number): boolean {
 
 /**
  * Probes a primitive, unless the node is a guest that is stopped or will stop. The resource's start then waits for the
- * container's probe or stop instead. (spec/policy/actions/probes.mu:151)
+ * container's probe or stop instead.
  */
 export function probePrimitive(given2: Work_, r: number, h: number): Work_ {
   const c = containerOf(given2, h)
@@ -296,10 +286,7 @@ export function probePrimitive(given2: Work_, r: number, h: number): Work_ {
         : addProbe(given2, r, h)
 }
 
-/**
- * Orders the start of `r` after the probe of a container whose state on its assigned node is unknown.
- * (spec/policy/actions/probes.mu:160)
- */
+/** Orders the start of `r` after the probe of a container whose state on its assigned node is unknown. */
 export function orderAfterContainerProbe(work: Work_, container: number, r: number): Work_ {
   const h = itemAt(work.resources, container, '164:27').place
   if (h !== null) {
@@ -314,7 +301,6 @@ export function orderAfterContainerProbe(work: Work_, container: number, r: numb
 
 /**
  * Whether the guest node `h` will stop in this transition, because it or its container `c` fails, stops or moves.
- * (spec/policy/actions/probes.mu:170)
  */
 export function guestWillStop(work: Work_, c: number, h: number): boolean {
   const container = itemAt(work.resources, c, '171:19')
@@ -331,7 +317,7 @@ export function guestWillStop(work: Work_, c: number, h: number): boolean {
 
 /**
  * Creates a probe, and orders it before the start and reload of the resource or its clone. An unrunnable probe blocks the start,
- * unless the resource or clone is already active. (spec/policy/actions/probes.mu:181)
+ * unless the resource or clone is already active.
  */
 export function addProbe(given2: Work_, r: number, h: number): Work_ {
   const made = ensureAction(given2, r, taskKey('Monitor'), h, false)

@@ -34,14 +34,12 @@ const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
 const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** spec/policy/actions/recurring.mu:10 */
 export function enabled(o: Operation): boolean {
   return boolValue(o.values, 'enabled', true)
 }
 
 /**
  * The enabled recurring monitors of a resource. Two with the same interval are a configuration error, and neither runs.
- * (spec/policy/actions/recurring.mu:13)
  */
 export function configuredMonitors(work: Work_, r: number): List<Operation> {
   const all = new List<Operation>(
@@ -54,10 +52,7 @@ export function configuredMonitors(work: Work_, r: number): List<Operation> {
   )
 }
 
-/**
- * Turns the action of a recurring monitor on a node into a required cancellation.
- * (spec/policy/actions/recurring.mu:19)
- */
+/** Turns the action of a recurring monitor on a node into a required cancellation. */
 export function cancelMonitor(given2: Work_, r: number, interval: number, h: number): Work_ {
   const made = ensureAction(given2, r, monitorKey(interval), h, false)
   let work: Work_ = made.work
@@ -68,15 +63,12 @@ export function cancelMonitor(given2: Work_, r: number, interval: number, h: num
   return work
 }
 
-/** The action that `cancelMonitor` created. (spec/policy/actions/recurring.mu:27) */
+/** The action that `cancelMonitor` created. */
 export function cancellationOf(work: Work_, r: number, interval: number, h: number): number {
   return first(findActions(work, r, monitorKey(interval), h)) ?? 0
 }
 
-/**
- * Schedules the monitors of a resource, unless it is blocked or in maintenance.
- * (spec/policy/actions/recurring.mu:31)
- */
+/** Schedules the monitors of a resource, unless it is blocked or in maintenance. */
 export function scheduleMonitors(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   const resource = itemAt(work2.resources, r, '32:18')
@@ -105,7 +97,6 @@ export function scheduleMonitors(work: Work_, r: number): Work_ {
 /**
  * Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
  * every role but Promoted. One that is already running (`known`, since reading the history created its action) is optional.
- * (spec/policy/actions/recurring.mu:52)
  */
 export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h: number): Work_ {
   if (o.role === stopped) {
@@ -167,7 +158,7 @@ export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h:
     : work
 }
 
-/** Cancels a monitor before the action that changes the role. (spec/policy/actions/recurring.mu:93) */
+/** Cancels a monitor before the action that changes the role. */
 export function cancelBeforeRoleChange(given2: Work_, r: number, o: Operation, h: number): Work_ {
   const work = cancelMonitor(given2, r, o.interval, h)
   const a = cancellationOf(work, r, o.interval, h)
@@ -186,10 +177,7 @@ export function cancelBeforeRoleChange(given2: Work_, r: number, o: Operation, h
   return work
 }
 
-/**
- * Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled.
- * (spec/policy/actions/recurring.mu:110)
- */
+/** Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled. */
 export function scheduleStoppedMonitors(work: Work_, r: number, o: Operation): Work_ {
   let work2: Work_ = work
   for (const h of indices(work2.hosts).items) {
@@ -215,10 +203,7 @@ export function scheduleStoppedMonitors(work: Work_, r: number, o: Operation): W
   return work2
 }
 
-/**
- * Orders a role=Stopped monitor after the probe and the stop on its node.
- * (spec/policy/actions/recurring.mu:133)
- */
+/** Orders a role=Stopped monitor after the probe and the stop on its node. */
 export function orderMonitorAfterStop(work: Work_, r: number, a: number, h: number): Work_ {
   let work2: Work_ = work
   const managed = itemAt(work2.resources, r, '134:17').managed

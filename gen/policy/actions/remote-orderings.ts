@@ -21,7 +21,6 @@ const { itemAt, replaceAt } = partialOps(file)
 /**
  * The state of a connection in this transition: it stays up (`StaysUp`), must be started first (`MustStart`), must be recovered
  * first (`MustRecover`), stops cleanly (`StopsCleanly`), or is unrecoverable (`Unrecoverable`).
- * (spec/policy/actions/remote-orderings.mu:11)
  */
 export type Contact = 'Holds' | 'Comes' | 'Renews' | 'Ends' | 'Breaks'
 
@@ -49,7 +48,7 @@ const Bond$Implies = setOf<Bond>(['Implies'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** Classifies the connection resource `r` of node `h`. (spec/policy/actions/remote-orderings.mu:19) */
+/** Classifies the connection resource `r` of node `h`. */
 export function connectionStateOf(work: Work_, r: number, h: number): Contact {
   const resource = itemAt(work.resources, r, '20:18')
   const currentNode = activeNodeOf(work, r)
@@ -78,20 +77,14 @@ export function connectionStateOf(work: Work_, r: number, h: number): Contact {
   }
 }
 
-/**
- * Whether `h` is a remote node whose connection is unrecoverable.
- * (spec/policy/actions/remote-orderings.mu:44)
- */
+/** Whether `h` is a remote node whose connection is unrecoverable. */
 export function isUnrecoverable(work: Work_, h: number): boolean {
   const r = itemAt(work.hosts, h, '44:64').connection
   if (r !== null) return itemAt(work.hosts, h, '45:14').reach === 'Remote' && connectionStateOf(work, r, h) === 'Breaks'
   return false
 }
 
-/**
- * Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
- * (spec/policy/actions/remote-orderings.mu:50)
- */
+/** Adds the orderings for all actions. A connection's fail count is cleared before the connection starts. */
 export function orderRemoteActions(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.hosts.items.some(node => node.connection !== null)) {
@@ -135,7 +128,7 @@ export function orderRemoteActions(work: Work_): Work_ {
 
 /**
  * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from node_in_maintenance in
- * its `node_state`. (spec/policy/actions/remote-orderings.mu:71)
+ * its `node_state`.
  */
 export function scheduleMaintenanceUpdate(work: Work_): Work_ {
   let work2: Work_ = work
@@ -150,10 +143,7 @@ export function scheduleMaintenanceUpdate(work: Work_): Work_ {
   return work2
 }
 
-/**
- * Orders action `a` of resource `r` on the remote or guest node `h`.
- * (spec/policy/actions/remote-orderings.mu:81)
- */
+/** Orders action `a` of resource `r` on the remote or guest node `h`. */
 export function orderRemoteAction(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
   let work: Work_ = given2
   if (itemAt(given2.actions, a, '83:6').task === 'Start') {
@@ -173,10 +163,7 @@ export function orderRemoteAction(given2: Work_, a: number, r: number, h: number
   return orderOnRemoteNode(work, a, h, connection)
 }
 
-/**
- * Orders an action after the start of a connection or container. An unrunnable start blocks it.
- * (spec/policy/actions/remote-orderings.mu:98)
- */
+/** Orders an action after the start of a connection or container. An unrunnable start blocks it. */
 export function orderAfterStart(work: Work_, connection: number, a: number, orderFlags: SortedSet<Bond>): Work_ {
   return addOrdering(
     work,
@@ -186,7 +173,7 @@ export function orderAfterStart(work: Work_, connection: number, a: number, orde
   )
 }
 
-/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:107) */
+/** Orders an action before the stop of a connection. */
 export function orderBeforeStop(work: Work_, a: number, connection: number, orderFlags: SortedSet<Bond>): Work_ {
   return addOrdering(
     work,
@@ -196,10 +183,7 @@ export function orderBeforeStop(work: Work_, a: number, connection: number, orde
   )
 }
 
-/**
- * Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
- * (spec/policy/actions/remote-orderings.mu:111)
- */
+/** Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing. */
 export function orderOnRemoteNode(given2: Work_, a: number, h: number, connection: number): Work_ {
   const action = itemAt(given2.actions, a, '112:16')
   const state2 = connectionStateOf(given2, connection, h)
@@ -234,7 +218,7 @@ export function orderOnRemoteNode(given2: Work_, a: number, h: number, connectio
 
 /**
  * Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
- * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:131)
+ * determined, so the node is fenced.
  */
 export function orderOtherAction(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
   const work = state2 === 'Breaks' && itemAt(given2.actions, a, '133:35').task === 'Monitor'
@@ -245,10 +229,7 @@ export function orderOtherAction(given2: Work_, a: number, h: number, connection
     : orderAfterStart(work, connection, a, emptySet<Bond>())
 }
 
-/**
- * Orders an action on a guest node relative to its connection and container.
- * (spec/policy/actions/remote-orderings.mu:143)
- */
+/** Orders an action on a guest node relative to its connection and container. */
 export function orderOnGuestNode(given2: Work_, a: number, connection: number, container: number): Work_ {
   const task = itemAt(given2.actions, a, '144:14').task
   if (itemAt(given2.actions, a, '145:6').key.interval > 0) {

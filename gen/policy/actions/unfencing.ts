@@ -40,7 +40,6 @@ export const unfencingKey: Key = Key$({ task: 'Fence', interval: 0, about: null,
 
 /**
  * Finds or creates the unfencing of a node. It is optional, unless a device's definition has changed since the last unfencing.
- * (spec/policy/actions/unfencing.mu:14)
  */
 export function ensureUnfencing(work: Work_, h: number): Made {
   const a = findNodeAction(work, unfencingKey, h)
@@ -57,10 +56,7 @@ export function ensureUnfencing(work: Work_, h: number): Made {
   })
 }
 
-/**
- * Requires the unfencing of a node, if it is online, clean and not shutting down.
- * (spec/policy/actions/unfencing.mu:30)
- */
+/** Requires the unfencing of a node, if it is online, clean and not shutting down. */
 export function requireUnfencing(given2: Work_, h: number, cause: Cause): Work_ {
   const node = itemAt(given2.hosts, h, '31:14')
   if (!given2.options.unfencing || !node.online || node.unclean || node.shutdown) {
@@ -77,10 +73,7 @@ export function requireUnfencing(given2: Work_, h: number, cause: Cause): Work_ 
   return work
 }
 
-/**
- * Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet.
- * (spec/policy/actions/unfencing.mu:42)
- */
+/** Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet. */
 export function orderAfterUnfencing(given2: Work_, r: number, a: number, orderFlag: Bond): Work_ {
   if (!given2.options.unfencing || itemAt(given2.actions, a, '43:37').host === null) {
     return given2
@@ -98,7 +91,6 @@ export function orderAfterUnfencing(given2: Work_, r: number, a: number, orderFl
 
 /**
  * Orders a stop before the unfencing of its node. Despite its name, `ThenImpliesFirst` does not make an optional stop required here.
- * (spec/policy/actions/unfencing.mu:54)
  */
 export function orderBeforeUnfencing(work: Work_, r: number, stop: number, h: number): Work_ {
   if (!itemAt(work.resources, r, '55:10').needsUnfencing) {
@@ -110,7 +102,7 @@ export function orderBeforeUnfencing(work: Work_, r: number, stop: number, h: nu
 
 /**
  * Orders a resource's stop before, and its start after, the unfencing of each allowed node. Unfencing a node therefore restarts
- * the resource there. (spec/policy/actions/unfencing.mu:62)
+ * the resource there.
  */
 export function orderAroundUnfencing(given2: Work_, r: number): Work_ {
   if (!itemAt(given2.resources, r, '63:10').needsUnfencing) {

@@ -34,7 +34,7 @@ import { cloneNodeMax, colocated, interleaved } from '../../policy/unpack/resour
 const file = 'spec/policy/assign/apply-colocation.mu'
 const { itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** `delta` is the change in the dependent's promotion priority. (spec/policy/assign/apply-colocation.mu:18) */
+/** `delta` is the change in the dependent's promotion priority. */
 export type Applied = Rec & { readonly work: Work_; readonly delta: number }
 
 export const AppliedShape: RecordShape = {
@@ -48,7 +48,7 @@ const Applied$ = maker<Applied>('work', 'delta')
 
 /**
  * Applies a colocation according to the variant of the dependent. A group is represented by its first member. The colocation has no
- * effect if either side is a group with collocated=false. (spec/policy/assign/apply-colocation.mu:22)
+ * effect if either side is a group with collocated=false.
  */
 export function applyColocation(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   return nested(
@@ -84,7 +84,6 @@ export function applyColocation(given2: Work_, dependent: number, primary: numbe
 /**
  * Applies a colocation according to the variant of the primary. A group is represented by its last member if the score is
  * INFINITY, so that all members must be able to run, and otherwise by its first.
- * (spec/policy/assign/apply-colocation.mu:35)
  */
 export function applyWithPrimary(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   return nested(
@@ -110,7 +109,7 @@ export function applyWithPrimary(given2: Work_, dependent: number, primary: numb
   )
 }
 
-/** Applies a colocation with a primitive, if the roles match. (spec/policy/assign/apply-colocation.mu:55) */
+/** Applies a colocation with a primitive, if the roles match. */
 export function applyWithPrimitive(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   const resource = itemAt(given2.resources, dependent, '56:18')
   const own = itemAt(given2.resources, roleHolder(given2, dependent), '57:13')
@@ -132,7 +131,7 @@ export function applyWithPrimitive(given2: Work_, dependent: number, primary: nu
 
 /**
  * Updates the dependent's scores for a primary that is assigned to `primaryNode`. An optional colocation is skipped if it would
- * leave no allowed node. (spec/policy/assign/apply-colocation.mu:69)
+ * leave no allowed node.
  */
 export function applyToNodeScores(given2: Work_, r: number, primaryNode: number | null, c: Pull): Work_ {
   if (primaryNode === null && c.score < 0) {
@@ -155,7 +154,7 @@ export function applyToNodeScores(given2: Work_, r: number, primaryNode: number 
 
 /**
  * The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
- * the primary has no node, the score is subtracted everywhere. (spec/policy/assign/apply-colocation.mu:87)
+ * the primary has no node, the score is subtracted everywhere.
  */
 export function colocatedScore(work: Work_, score: number, h: number, primaryNode: number | null, c: Pull): number {
   if (primaryNode === null) return plus(negate(c.score), score)
@@ -166,10 +165,7 @@ export function colocatedScore(work: Work_, score: number, h: number, primaryNod
     : c.score >= infinity ? negate(infinity) : score
 }
 
-/**
- * Applies a colocation to the promotion priority of an assigned instance.
- * (spec/policy/assign/apply-colocation.mu:104)
- */
+/** Applies a colocation to the promotion priority of an assigned instance. */
 export function applyToPriority(given2: Work_, r: number, primary: number, c: Pull): Applied {
   const resource = itemAt(given2.resources, r, '105:18')
   const other = itemAt(given2.resources, primary, '106:15')
@@ -207,7 +203,6 @@ export function applyToPriority(given2: Work_, r: number, primary: number, c: Pu
 
 /**
  * Applies a colocation with a clone: with the instances in a role, with one interleaved instance, or with all instances.
- * (spec/policy/assign/apply-colocation.mu:129)
  */
 export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull): Applied {
   return nested(
@@ -245,10 +240,7 @@ export function applyWithClone(given2: Work_, r: number, clone: number, c: Pull)
   )
 }
 
-/**
- * Applies a colocation with a bundle, which is located where its containers are.
- * (spec/policy/assign/apply-colocation.mu:161)
- */
+/** Applies a colocation with a bundle, which is located where its containers are. */
 export function applyWithBundle(given2: Work_, r: number, bundle: number, c: Pull): Applied {
   return nested(
     () => {
@@ -278,14 +270,13 @@ export function applyWithBundle(given2: Work_, r: number, bundle: number, c: Pul
   )
 }
 
-/** Bans a resource from all nodes except `primaryNodes`. (spec/policy/assign/apply-colocation.mu:188) */
+/** Bans a resource from all nodes except `primaryNodes`. */
 export function restrictToNodes(work: Work_, r: number, primaryNodes: SortedSet<number | null>, c: Pull): Work_ {
   return replaceScores(work, r, onlyOn(itemAt(work.resources, r, '189:33').scores, primaryNodes), c.name)
 }
 
 /**
  * Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
- * (spec/policy/assign/apply-colocation.mu:192)
  */
 export function interleaves(work: Work_, c: Pull): boolean {
   return (itemAt(work.resources, c.dependent, '193:4').sort === 'Clone' ||
@@ -298,7 +289,6 @@ export function interleaves(work: Work_, c: Pull): boolean {
  * Updates the scores of an unassigned dependent from the instances that will have the primary's role. A score below INFINITY is added
  * on the nodes that match theirs. INFINITY adds each instance's own score on its node and bans the other nodes, unless both roles are
  * Promoted: that restricts only the promotion (see `applyRoleToPriority`).
- * (spec/policy/assign/apply-colocation.mu:200)
  */
 export function applyRoleToNodeScores(given2: Work_, r: number, clone: number, c: Pull): Work_ {
   const instances = new List<number>(
@@ -341,10 +331,7 @@ export function applyRoleToNodeScores(given2: Work_, r: number, clone: number, c
   return replaceScores(given2, r, scores, c.name)
 }
 
-/**
- * The score of an instance, or of its first member, on its assigned node.
- * (spec/policy/assign/apply-colocation.mu:240)
- */
+/** The score of an instance, or of its first member, on its assigned node. */
 export function scoreOnAssignedNode(work: Work_, i: number): number {
   let r: number = i
   for (let turn = 0; size(itemAt(work.resources, r, '242:9').members) !== 0; turn++) {
@@ -358,7 +345,7 @@ export function scoreOnAssignedNode(work: Work_, i: number): number {
 
 /**
  * Adds the colocation's score to the promotion priority of `r` if it has a partner instance. Without one, a mandatory colocation
- * prevents its promotion. (spec/policy/assign/apply-colocation.mu:251)
+ * prevents its promotion.
  */
 export function applyRoleToPriority(given2: Work_, r: number, clone: number, c: Pull): Applied {
   const other = partnerInstance(given2, r, clone, c.primaryRole, c.attribute)
@@ -382,7 +369,6 @@ export function applyRoleToPriority(given2: Work_, r: number, clone: number, c: 
 
 /**
  * The instance of a clone that has the role and is on the node of `r`, or on a node that matches it in the attribute.
- * (spec/policy/assign/apply-colocation.mu:261)
  */
 export function partnerInstance(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
   const p = assignedNodeOf(work, r)

@@ -49,7 +49,6 @@ const Shown$ = maker<Shown>('sort', 'resource', 'scores')
 
 /**
  * Assigns all resources. Connection resources come first, because they decide which remote and guest nodes are available.
- * (spec/policy/assign/assign.mu:24)
  */
 export function assignResources(work: Work_): Work_ {
   let work2: Work_ = work
@@ -67,7 +66,7 @@ export function assignResources(work: Work_): Work_ {
   return work2
 }
 
-/** The target of a partial migration, which a connection resource prefers. (spec/policy/assign/assign.mu:35) */
+/** The target of a partial migration, which a connection resource prefers. */
 export function migrationTarget(work: Work_, r: number): number | null {
   const m = itemAt(work.resources, r, '35:64').migration
   if (m !== null) return m.target
@@ -77,7 +76,6 @@ export function migrationTarget(work: Work_, r: number): number | null {
 /**
  * Assigns a resource; an unassigned parent of a primitive is assigned in its place. `preferred` is chosen if no node has a
  * higher score. With `stopIfUnassigned`, a resource that fits on no node is stopped.
- * (spec/policy/assign/assign.mu:42)
  */
 export function assign(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
   return nested(
@@ -108,7 +106,6 @@ export function assign(work: Work_, r: number, preferred: number | null, stopIfU
 
 /**
  * Applies mandatory colocations, then optional ones, and chooses the best node. An unmanaged resource stays where it is.
- * (spec/policy/assign/assign.mu:59)
  */
 export function assignPrimitive(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
   return nested(
@@ -196,7 +193,7 @@ export function assignPrimitive(work: Work_, r: number, preferred: number | null
   )
 }
 
-/** Records the current scores of a resource and its members for display. (spec/policy/assign/assign.mu:108) */
+/** Records the current scores of a resource and its members for display. */
 export function recordScores(given2: Work_, r: number, variant: Sort): Work_ {
   return nested(
     () => {
@@ -221,7 +218,6 @@ export function recordScores(given2: Work_, r: number, variant: Sort): Work_ {
 /**
  * Assigns the primary of a colocation, and applies the colocation to the dependent `r`. A colocation for the promoted role, or
  * with a finite negative score, is undone if it would leave no allowed node.
- * (spec/policy/assign/assign.mu:122)
  */
 export function applyThisWith(given2: Work_, r: number, c: Pull): Work_ {
   return nested(
@@ -249,7 +245,6 @@ export function applyThisWith(given2: Work_, r: number, c: Pull): Work_ {
 /**
  * Chooses the node with the highest score; `ranksBefore` breaks ties. An available `preferred` node wins if its score is as high and
  * not negative. Otherwise the current node wins a tie at a positive score, except for instances of unique clones.
- * (spec/policy/assign/assign.mu:135)
  */
 export function chooseNode(work: Work_, r: number, preferred: number | null): number | null {
   const resource = itemAt(work.resources, r, '136:18')
@@ -308,7 +303,6 @@ export function chooseNode(work: Work_, r: number, preferred: number | null): nu
 /**
  * Whether node `h` ranks before `than` when their scores are equal: by free capacity (balanced only), then fewer assigned
  * resources, then being the current node, then name. The minimal strategy uses only the name.
- * (spec/policy/assign/assign.mu:182)
  */
 export function ranksBefore(work: Work_, h: number, than: number, currentNode: number | null): boolean {
   const one = itemAt(work.hosts, h, '183:13')
@@ -325,7 +319,6 @@ export function ranksBefore(work: Work_, h: number, than: number, currentNode: n
   return currentNode === h || currentNode !== than && compare(one.name, other.name) < 0
 }
 
-/** spec/policy/assign/assign.mu:193 */
 export function assignGroup(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
   return nested(
     () => {
@@ -373,7 +366,7 @@ export function assignGroup(work: Work_, r: number, preferred: number | null, st
 
 /**
  * Assigns the primaries of a clone's colocations, adds its dependents' preferences, assigns its instances and chooses their
- * roles. (spec/policy/assign/assign.mu:206)
+ * roles.
  */
 export function assignClone(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
   return nested(
@@ -425,7 +418,6 @@ export function assignClone(work: Work_, r: number, preferred: number | null, st
 
 /**
  * Assigns the containers, then the other parts of each replica, and finally the inner clone, which chooses the roles.
- * (spec/policy/assign/assign.mu:223)
  */
 export function assignBundle(work: Work_, r: number, preferred: number | null, stopIfUnassigned: boolean): Work_ {
   return nested(
@@ -476,7 +468,6 @@ export function assignBundle(work: Work_, r: number, preferred: number | null, s
   )
 }
 
-/** spec/policy/assign/assign.mu:241 */
 export function assignReplica(
   work: Work_,
   replica: Replica,
@@ -506,7 +497,6 @@ export function assignReplica(
 
 /**
  * If a container is assigned to a remote node, colocates the container's connection with that node's connection.
- * (spec/policy/assign/assign.mu:253)
  */
 export function colocateNestedConnection(work: Work_, connection: number, container: number): Work_ {
   const h = itemAt(work.resources, container, '257:27').place
@@ -520,7 +510,7 @@ export function colocateNestedConnection(work: Work_, connection: number, contai
 
 /**
  * Assigns a bundled instance to its own bundle node, with a score of INFINITY unless it has reached its migration-threshold
- * there. (spec/policy/assign/assign.mu:267)
+ * there.
  */
 export function assignBundledInstance(work: Work_, i: number, bundleNode: number, stopIfUnassigned: boolean): Work_ {
   return nested(
@@ -570,7 +560,7 @@ export function assignBundledInstance(work: Work_, i: number, bundleNode: number
 
 /**
  * Assigns the instances of a clone or bundle. Active instances first keep their nodes, up to an even share per node. The others
- * are then assigned until clone-max is reached. (spec/policy/assign/assign.mu:287)
+ * are then assigned until clone-max is reached.
  */
 export function assignInstances(work: Work_, r: number, all: List<number>): Work_ {
   return nested(
@@ -633,7 +623,6 @@ export function assignInstances(work: Work_, r: number, all: List<number>): Work
 
 /**
  * The current node of an instance, if the instance has not failed and the node is available and below its even share.
- * (spec/policy/assign/assign.mu:317)
  */
 export function preferredCurrentNode(work: Work_, r: number, i: number, evenShare: number): number | null {
   const h = activeNodeOf(work, i)
@@ -649,10 +638,7 @@ export function preferredCurrentNode(work: Work_, r: number, i: number, evenShar
   }
 }
 
-/**
- * Assigns one instance, after banning it from nodes that are unavailable, full, or not allowed for its parent.
- * (spec/policy/assign/assign.mu:324)
- */
+/** Assigns one instance, after banning it from nodes that are unavailable, full, or not allowed for its parent. */
 export function assignInstance(work: Work_, r: number, i: number, preferred: number | null, maxPerNode: number): Work_ {
   return nested(
     () => {
@@ -692,7 +678,6 @@ export function assignInstance(work: Work_, r: number, i: number, preferred: num
   )
 }
 
-/** spec/policy/assign/assign.mu:348 */
 export function countInstance(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
@@ -716,7 +701,6 @@ export function countInstance(work: Work_, r: number, h: number): Work_ {
 /**
  * Tries to keep an instance on its current node `h`. If it is assigned elsewhere, that assignment is undone, the better node is
  * reserved for one of the `remaining` instances (it stays in `counts` until the loop ends), and the attempt is repeated.
- * (spec/policy/assign/assign.mu:354)
  */
 export function assignToCurrentNode(
   work: Work_,

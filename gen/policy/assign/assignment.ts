@@ -42,7 +42,6 @@ const { int, itemAt, nested, replaceAt } = partialOps(file)
 /**
  * Assigns a primitive, or all primitives of a resource, to a node. Unless `forced`, the node must be available (or a guest) and
  * have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
- * (spec/policy/assign/assignment.mu:10)
  */
 export function assignTo(
   work: Work_,
@@ -78,10 +77,7 @@ export function assignTo(
   )
 }
 
-/**
- * Records an assignment, and subtracts the resource's utilization from the node's capacity.
- * (spec/policy/assign/assignment.mu:29)
- */
+/** Records an assignment, and subtracts the resource's utilization from the node's capacity. */
 export function recordAssignment(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
@@ -117,10 +113,7 @@ export function recordAssignment(work: Work_, r: number, h: number): Work_ {
   return work2
 }
 
-/**
- * Sets the next role to Stopped. Existing stops become required, and starts and recurring actions unrunnable.
- * (spec/policy/assign/assignment.mu:41)
- */
+/** Sets the next role to Stopped. Existing stops become required, and starts and recurring actions unrunnable. */
 export function stopUnassigned(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
@@ -141,7 +134,7 @@ export function stopUnassigned(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** Undoes the assignment of a resource and its members. (spec/policy/assign/assignment.mu:54) */
+/** Undoes the assignment of a resource and its members. */
 export function unassign(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -193,7 +186,6 @@ export function unassign(work: Work_, r: number): Work_ {
   )
 }
 
-/** spec/policy/assign/assignment.mu:68 */
 export function anyBlocked(work: Work_, r: number): boolean {
   return nested(
     () => {
@@ -204,21 +196,16 @@ export function anyBlocked(work: Work_, r: number): boolean {
   )
 }
 
-/**
- * The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node.
- * (spec/policy/assign/assignment.mu:72)
- */
+/** The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node. */
 export function singleNodeOf(work: Work_, r: number, useCurrent: boolean): number | null {
   return useCurrent ? singleActiveNode(work, r) : assignedNodeOf(work, r)
 }
 
-/** spec/policy/assign/assignment.mu:75 */
 export function singleActiveNode(work: Work_, r: number): number | null {
   const all = activeOn(work, r)
   return size(all) === 1 ? first(all) : null
 }
 
-/** spec/policy/assign/assignment.mu:80 */
 export function activeOn(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
@@ -237,7 +224,6 @@ export function activeOn(work: Work_, r: number): SortedSet<number> {
 /**
  * The instance of a clone or bundle that shares a node with `r`. If `r` has no single node, its allowed nodes are tried, best
  * first. `useCurrent` selects current nodes and roles instead of assigned ones.
- * (spec/policy/assign/assignment.mu:88)
  */
 export function compatibleInstance(
   work: Work_,
@@ -263,10 +249,7 @@ export function compatibleInstance(
   return found
 }
 
-/**
- * The first unblocked instance on node `h` that has the role; `unknown` matches any role.
- * (spec/policy/assign/assignment.mu:105)
- */
+/** The first unblocked instance on node `h` that has the role; `unknown` matches any role. */
 export function instanceAt(work: Work_, clone: number, h: number, role: number, useCurrent: boolean): number | null {
   return first(
     new List<number>(
@@ -279,7 +262,7 @@ export function instanceAt(work: Work_, clone: number, h: number, role: number, 
   )
 }
 
-/** The allowed nodes, best first. (spec/policy/assign/assignment.mu:117) */
+/** The allowed nodes, best first. */
 export function rankedNodes(work: Work_, scores: List<number | null>): List<number> {
   return new List<number>(
     sortBy(
@@ -295,7 +278,6 @@ export function rankedNodes(work: Work_, scores: List<number | null>): List<numb
 
 /**
  * The sort key for nodes with equal scores: more free capacity first (balanced only), then fewer resources (except minimal).
- * (spec/policy/assign/assignment.mu:126)
  */
 export function loadKey(work: Work_, h: number): List<number> {
   const it = work.options.placement
@@ -309,7 +291,6 @@ export function loadKey(work: Work_, h: number): List<number> {
 
 /**
  * Whether `one` has more free capacity than `other`, by a majority of the utilization attributes in which they differ.
- * (spec/policy/assign/assignment.mu:133)
  */
 export function hasMoreCapacity(one: Host, other: Host): boolean {
   let more: number = 0

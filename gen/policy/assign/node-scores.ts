@@ -20,7 +20,7 @@ const OnAll$ = maker<Shift>('kind', 'resource', 'old', 'new', 'because')
 
 /**
  * Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
- * assigned node. (spec/policy/assign/node-scores.mu:9)
+ * assigned node.
  */
 export function addScore(work: Work_, r: number, node: number | null, amount: number, because: string): Work_ {
   let work2: Work_ = work
@@ -33,7 +33,6 @@ export function addScore(work: Work_, r: number, node: number | null, amount: nu
   return work2
 }
 
-/** spec/policy/assign/node-scores.mu:14 */
 export function addScoreRecursively(
   work: Work_,
   r: number,
@@ -58,7 +57,7 @@ export function addScoreRecursively(
 
 /**
  * Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
- * or a cluster node that is offline or shutting down. (spec/policy/assign/node-scores.mu:23)
+ * or a cluster node that is offline or shutting down.
  */
 export function addNodeScore(work: Work_, r: number, h: number, amount: number, because: string): Work_ {
   let work2: Work_ = work
@@ -91,12 +90,12 @@ export function addNodeScore(work: Work_, r: number, h: number, amount: number, 
   return work2
 }
 
-/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/assign/node-scores.mu:41) */
+/** Sets a resource's score to -INFINITY on all nodes. */
 export function banEverywhere(work: Work_, r: number, because: string): Work_ {
   return replaceScores(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
 }
 
-/** Replaces all scores of a resource. (spec/policy/assign/node-scores.mu:45) */
+/** Replaces all scores of a resource. */
 export function replaceScores(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
   const old = itemAt(given2.resources, r, '46:13').scores
   if (same(old, scores)) {
@@ -111,7 +110,7 @@ export function replaceScores(given2: Work_, r: number, scores: List<number | nu
   return work
 }
 
-/** All logged contributions to a resource's scores, in order. (spec/policy/assign/node-scores.mu:54) */
+/** All logged contributions to a resource's scores, in order. */
 export function reasonsOf(work: Work_, r: number): List<Reason> {
   let all: List<Reason> = List.of<Reason>()
   for (const change of work.shifts.items) {
@@ -151,7 +150,7 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
   return all
 }
 
-/** The contribution that changed a score from `old` to `score`. (spec/policy/assign/node-scores.mu:73) */
+/** The contribution that changed a score from `old` to `score`. */
 export function scoreDelta(old: number, score: number): number {
   return abs(score) >= infinity ? score : int(score - old, '73:86')
 }

@@ -59,10 +59,7 @@ const { int, itemAt, nested, replaceAt, sum } = partialOps(file)
 const Chosen$ = maker<Chosen>('resource', 'host', 'score')
 const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
 
-/**
- * The promotion score of an instance on a node, summed over members for a group, or None if there is none.
- * (spec/policy/assign/promotion.mu:18)
- */
+/** The promotion score of an instance on a node, summed over members for a group, or None if there is none. */
 export function promotionScore(work: Work_, r: number, h: number): number | null {
   return nested(
     () => {
@@ -93,7 +90,6 @@ export function promotionScore(work: Work_, r: number, h: number): number | null
 
 /**
  * The node whose attributes hold the promotion score. With container-attribute-target=host, that is the container's node.
- * (spec/policy/assign/promotion.mu:33)
  */
 export function attributeNode(work: Work_, r: number, h: number): number {
   const resource = itemAt(work.resources, r, '34:18')
@@ -108,7 +104,6 @@ export function attributeNode(work: Work_, r: number, h: number): number {
 /**
  * Whether a promotion score on a node applies to `r`. It must be allowed there, and be active or probed there or not yet probed
  * anywhere. For an anonymous clone, another instance's probe suffices if no instance is active on the node.
- * (spec/policy/assign/promotion.mu:44)
  */
 export function promotionScoreApplies(work: Work_, r: number, h: number): boolean {
   const resource = itemAt(work.resources, r, '45:18')
@@ -135,7 +130,7 @@ export function promotionScoreApplies(work: Work_, r: number, h: number): boolea
   return has(resource.probed, h) || includes(resource.active, h)
 }
 
-/** The primitives within a resource. (spec/policy/assign/promotion.mu:58) */
+/** The primitives within a resource. */
 export function primitivesIn(work: Work_, r: number): List<number> {
   return nested(
     () => {
@@ -154,7 +149,6 @@ export function primitivesIn(work: Work_, r: number): List<number> {
 
 /**
  * Before assignment, adds positive promotion scores to the instances' node scores, and raises their priorities to match.
- * (spec/policy/assign/promotion.mu:66)
  */
 export function addPromotionScores(work: Work_, clone: number): Work_ {
   let work2: Work_ = work
@@ -202,10 +196,7 @@ export function addPromotionScores(work: Work_, clone: number): Work_ {
   return work2
 }
 
-/**
- * After assignment, ranks the instances and promotes the best eligible ones, up to promoted-max.
- * (spec/policy/assign/promotion.mu:82)
- */
+/** After assignment, ranks the instances and promotes the best eligible ones, up to promoted-max. */
 export function chooseRoles(work: Work_, clone: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
@@ -258,7 +249,6 @@ export function chooseRoles(work: Work_, clone: number): Work_ {
 
 /**
  * Whether an instance may be promoted on its assigned node. An unmanaged one only keeps a promoted role that it already has.
- * (spec/policy/assign/promotion.mu:109)
  */
 export function mayPromote(work: Work_, clone: number, r: number): boolean {
   return nested(
@@ -285,14 +275,14 @@ export function mayPromote(work: Work_, clone: number, r: number): boolean {
   )
 }
 
-/** False for a guest node whose container is not assigned to any node. (spec/policy/assign/promotion.mu:127) */
+/** False for a guest node whose container is not assigned to any node. */
 export function guestWillRun(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
   if (c !== null) return itemAt(work.resources, c, '128:14').place !== null
   return true
 }
 
-/** Sets the next role to Promoted, unless it is already decided. (spec/policy/assign/promotion.mu:133) */
+/** Sets the next role to Promoted, unless it is already decided. */
 export function setNextPromoted(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -316,10 +306,7 @@ export function setNextPromoted(work: Work_, r: number): Work_ {
   )
 }
 
-/**
- * Sets the next role of an instance that is not promoted: Unpromoted, or Stopped if it has no node.
- * (spec/policy/assign/promotion.mu:139)
- */
+/** Sets the next role of an instance that is not promoted: Unpromoted, or Stopped if it has no node. */
 export function setNextUnpromoted(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -343,7 +330,6 @@ export function setNextUnpromoted(work: Work_, r: number): Work_ {
   )
 }
 
-/** spec/policy/assign/promotion.mu:144 */
 export function hasNoNode(work: Work_, r: number): boolean {
   return nested(
     () => {
@@ -355,7 +341,7 @@ export function hasNoNode(work: Work_, r: number): boolean {
   )
 }
 
-/** Changes a current role of Started to Unpromoted. (spec/policy/assign/promotion.mu:149) */
+/** Changes a current role of Started to Unpromoted. */
 export function markUnpromoted(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -381,7 +367,7 @@ export function markUnpromoted(work: Work_, r: number): Work_ {
 
 /**
  * Computes an instance's promotion priority: its promotion score (-1 if none), adjusted by locations for the promoted role and
- * by its colocations. (spec/policy/assign/promotion.mu:156)
+ * by its colocations.
  */
 export function setPromotionPriority(given2: Work_, clone: number, i: number): Work_ {
   let work: Work_ = roleOf(given2, i) === started ? markUnpromoted(given2, i) : given2
@@ -453,7 +439,6 @@ export function setPromotionPriority(given2: Work_, clone: number, i: number): W
 /**
  * Sorts the instances for promotion. Their priorities are added to the clone's node scores, the preferences of resources
  * colocated with the promoted role are added too, and the results are read back as the final priorities.
- * (spec/policy/assign/promotion.mu:181)
  */
 export function sortForPromotion(work: Work_, clone: number): Work_ {
   let work2: Work_ = work
@@ -545,10 +530,7 @@ export function sortForPromotion(work: Work_, clone: number): Work_ {
   return work2
 }
 
-/**
- * Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept.
- * (spec/policy/assign/promotion.mu:214)
- */
+/** Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept. */
 export function setFinalPriority(work: Work_, clone: number, i: number): Work_ {
   let work2: Work_ = work
   const resource = itemAt(work2.resources, i, '215:18')

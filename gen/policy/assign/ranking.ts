@@ -26,7 +26,7 @@ const { itemAt, nested } = partialOps(file)
 
 const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
 
-/** The current node of an instance, if it is still allowed there. (spec/policy/assign/ranking.mu:12) */
+/** The current node of an instance, if it is still allowed there. */
 export function allowedCurrentNode(work: Work_, i: number): number | null {
   const h = activeNodeOf(work, i)
   if (h !== null) {
@@ -39,7 +39,6 @@ export function allowedCurrentNode(work: Work_, i: number): number | null {
   }
 }
 
-/** spec/policy/assign/ranking.mu:17 */
 export function didFail(work: Work_, r: number): boolean {
   return nested(
     () => {
@@ -52,7 +51,7 @@ export function didFail(work: Work_, r: number): boolean {
 
 /**
  * Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `instanceSortKey`
- * decide. (spec/policy/assign/ranking.mu:22)
+ * decide.
  */
 export function sortedInstances(work: Work_, instances: List<number>): List<number> {
   return new List<number>(
@@ -70,7 +69,7 @@ export function sortedInstances(work: Work_, instances: List<number>): List<numb
 
 /**
  * A sort key that prefers, in this order: active on an allowed node, that node available, not failed, a higher colocation score
- * there, and a lower instance number. (spec/policy/assign/ranking.mu:35)
+ * there, and a lower instance number.
  */
 export function instanceSortKey(work: Work_, i: number): List<number> {
   const h = allowedCurrentNode(work, i)
@@ -86,7 +85,7 @@ export function instanceSortKey(work: Work_, i: number): List<number> {
 
 /**
  * The score that the colocations of `r` give to node `h`: both those in which it is the dependent (`thisWithColocations`) and those
- * in which it is the primary (`withThisColocations`). (spec/policy/assign/ranking.mu:49)
+ * in which it is the primary (`withThisColocations`).
  */
 export function colocationScoreOn(work: Work_, r: number, h: number): number {
   if (size(thisWithColocations(work, r)) === 0 && size(withThisColocations(work, r)) === 0) {
@@ -110,7 +109,7 @@ export function colocationScoreOn(work: Work_, r: number, h: number): number {
   return itemAt(scores, h, '64:10') ?? 0
 }
 
-/** Sorts the top-level resources by priority, then by `resourceSortKey`. (spec/policy/assign/ranking.mu:68) */
+/** Sorts the top-level resources by priority, then by `resourceSortKey`. */
 export function sortedResources(given2: Work_): List<number> {
   const nodes = rankedNodes(given2, new List<number | null>(given2.hosts.items.map(() => 0)))
   return new List<number>(
@@ -124,7 +123,6 @@ export function sortedResources(given2: Work_): List<number> {
 /**
  * A sort key that prefers the higher score on the current node, and then on each of `nodes` in turn. An inactive resource counts as
  * having -INFINITY on its current node. The scores include those of the resource's primaries.
- * (spec/policy/assign/ranking.mu:75)
  */
 export function resourceSortKey(work: Work_, r: number, nodes: List<number>): List<number> {
   const representative: number = itemAt(work.resources, r, '77:27').sort === 'Group'

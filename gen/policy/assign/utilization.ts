@@ -35,7 +35,6 @@ const { int, itemAt, nested } = partialOps(file)
 
 /**
  * If no node can hold the resource with all that are colocated with it, `node` is the node with the most free capacity.
- * (spec/policy/assign/utilization.mu:13)
  */
 export type Room = Rec & { readonly work: Work_; readonly host: number | null }
 
@@ -50,7 +49,7 @@ const Room$ = maker<Room>('work', 'host')
 
 /**
  * Bans a resource from the nodes that cannot hold it together with its mandatory colocations. If no node can, it is banned only
- * from those that cannot hold it alone. (spec/policy/assign/utilization.mu:17)
+ * from those that cannot hold it alone.
  */
 export function banInsufficientCapacity(given2: Work_, r: number): Room {
   if (given2.options.placement === 'ByScore') {
@@ -88,15 +87,11 @@ export function banInsufficientCapacity(given2: Work_, r: number): Room {
   })
 }
 
-/** spec/policy/assign/utilization.mu:37 */
 export function hasCapacity(free: SortedMap<string, number>, wanted: SortedMap<string, number>): boolean {
   return pairs(wanted).every(([attribute, amount]) => amount <= (get(free, attribute) ?? 0))
 }
 
-/**
- * The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`.
- * (spec/policy/assign/utilization.mu:41)
- */
+/** The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`. */
 export function colocatedResources(work: Work_, r: number, origin: number, seen: SortedSet<number>): SortedSet<number> {
   return nested(
     () => {
@@ -130,23 +125,20 @@ export function colocatedResources(work: Work_, r: number, origin: number, seen:
   )
 }
 
-/** Whether `r` is a group whose members run on one node. (spec/policy/assign/utilization.mu:66) */
+/** Whether `r` is a group whose members run on one node. */
 export function runsOnOneNode(work: Work_, r: number): boolean {
   return itemAt(work.resources, r, '67:3').sort === 'Group' &&
     (colocated(work, r) || itemAt(work.resources, r, '67:65').parent !== null)
 }
 
-/**
- * Whether a colocation is mandatory and applies to the next roles of both resources.
- * (spec/policy/assign/utilization.mu:70)
- */
+/** Whether a colocation is mandatory and applies to the next roles of both resources. */
 export function isBinding(work: Work_, c: Pull): boolean {
   return c.score >= infinity &&
     (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '72:59').next) &&
     (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '73:55').next)
 }
 
-/** The total utilization of those resources that are not yet assigned. (spec/policy/assign/utilization.mu:76) */
+/** The total utilization of those resources that are not yet assigned. */
 export function totalUtilization(work: Work_, all: SortedSet<number>): SortedMap<string, number> {
   let sum2: SortedMap<string, number> = emptyMap<string, number>()
   for (const r of all.items) {
@@ -157,7 +149,7 @@ export function totalUtilization(work: Work_, all: SortedSet<number>): SortedMap
 
 /**
  * Adds the utilization of one resource. A clone or bundle counts as one instance, and members that are in `all` are not counted
- * twice. (spec/policy/assign/utilization.mu:84)
+ * twice.
  */
 export function addUtilization(
   work: Work_,

@@ -53,7 +53,7 @@ const { fdiv, float, itemAt, max, nested, replaceAt } = partialOps(file)
 /**
  * Options for `propagatedScores`. `towardsPrimary` follows colocations from dependent to primary, rather than the reverse.
  * `keepsAllowedNode` discards a contribution that would leave no allowed node. `nonNegative` never turns a non-negative score into
- * a negative one. (spec/policy/constraints/colocations.mu:176)
+ * a negative one.
  */
 export type Spread = Rec & { readonly upwards: boolean; readonly active: boolean; readonly gentle: boolean }
 
@@ -88,7 +88,6 @@ export const keptPositive: number = -100000000
 
 /**
  * A mandatory colocation on one node, for any role. For an implicit colocation, `name` is the reason that is shown to users.
- * (spec/policy/constraints/colocations.mu:15)
  */
 export function mandatoryColocation(name2: string, dependent: number, primary: number): Pull {
   return Pull$({
@@ -106,7 +105,6 @@ export function mandatoryColocation(name2: string, dependent: number, primary: n
 
 /**
  * Records a colocation unless its score is 0. A mandatory anti-colocation also gets orderings in both directions.
- * (spec/policy/constraints/colocations.mu:29)
  */
 export function addColocation(work: Work_, c: Pull): Work_ {
   let work2: Work_ = work
@@ -133,7 +131,6 @@ export function addColocation(work: Work_, c: Pull): Work_ {
 
 /**
  * Orders the actions by which `first` leaves its role before those by which `next` enters its role on the same node.
- * (spec/policy/constraints/colocations.mu:41)
  */
 export function orderAntiColocation(
   work: Work_,
@@ -159,7 +156,7 @@ export function orderAntiColocation(
 
 /**
  * Sorts colocations by their dependents or their primaries: higher priority first, then bundles, clones, groups and primitives,
- * promotable before other clones, then by ID. (spec/policy/constraints/colocations.mu:55)
+ * promotable before other clones, then by ID.
  */
 export function sortedColocations(work: Work_, all: List<number>, dependents: boolean): List<number> {
   return size(all) < 2
@@ -179,7 +176,7 @@ export function sortedColocations(work: Work_, all: List<number>, dependents: bo
       )
 }
 
-/** The dependent or the primary of a colocation. (spec/policy/constraints/colocations.mu:71) */
+/** The dependent or the primary of a colocation. */
 export function sideOf(work: Work_, i: number, dependent: boolean): Resource {
   return itemAt(
     work.resources,
@@ -188,7 +185,6 @@ export function sideOf(work: Work_, i: number, dependent: boolean): Resource {
   )
 }
 
-/** spec/policy/constraints/colocations.mu:74 */
 export function variantRank(s: Sort): number {
   if (s === 'Primitive') return 0
   if (s === 'Group') return 1
@@ -196,14 +192,12 @@ export function variantRank(s: Sort): number {
   return 3
 }
 
-/** spec/policy/constraints/colocations.mu:81 */
 export function explicit(work: Work_, all: List<number>): List<number> {
   return new List<number>(all.items.filter(i => itemAt(work.colocations, i, '81:86').explicit))
 }
 
 /**
  * The colocations in which a resource is the dependent ("this with"), including inherited ones, in the order of application.
- * (spec/policy/constraints/colocations.mu:84)
  */
 export function thisWithColocations(work: Work_, r: number): List<number> {
   return sortedColocations(work, thisWithFor(work, r, r), false)
@@ -211,16 +205,12 @@ export function thisWithColocations(work: Work_, r: number): List<number> {
 
 /**
  * The colocations in which a resource is the primary ("with this"), including inherited ones, in the order of application.
- * (spec/policy/constraints/colocations.mu:87)
  */
 export function withThisColocations(work: Work_, r: number): List<number> {
   return sortedColocations(work, withThisFor(work, r, r), true)
 }
 
-/**
- * The "this with" colocations that `r` contributes to `origin`, which is `r` itself or a descendant.
- * (spec/policy/constraints/colocations.mu:90)
- */
+/** The "this with" colocations that `r` contributes to `origin`, which is `r` itself or a descendant. */
 export function thisWithFor(work: Work_, r: number, origin: number): List<number> {
   return nested(
     () => {
@@ -256,7 +246,7 @@ export function thisWithFor(work: Work_, r: number, origin: number): List<number
 
 /**
  * A later member of a group normally gets the group's colocations through the first member. If an earlier member is unmanaged,
- * and so cannot move, the mandatory ones apply to it directly. (spec/policy/constraints/colocations.mu:117)
+ * and so cannot move, the mandatory ones apply to it directly.
  */
 export function colocationsAfterUnmanaged(work: Work_, group: number, member: number): List<number> {
   const before2 = before(itemAt(work.resources, group, '118:23').members, member)
@@ -267,10 +257,7 @@ export function colocationsAfterUnmanaged(work: Work_, group: number, member: nu
     : List.of<number>()
 }
 
-/**
- * The "with this" colocations that `r` contributes to `origin`. A group passes them on to its last member only.
- * (spec/policy/constraints/colocations.mu:126)
- */
+/** The "with this" colocations that `r` contributes to `origin`. A group passes them on to its last member only. */
 export function withThisFor(work: Work_, r: number, origin: number): List<number> {
   return nested(
     () => {
@@ -303,7 +290,7 @@ export function withThisFor(work: Work_, r: number, origin: number): List<number
 
 /**
  * Whether a bundle's colocations apply to `origin`. They apply to its containers, and to a promotable inner clone once roles are
- * being chosen. (spec/policy/constraints/colocations.mu:152)
+ * being chosen.
  */
 export function bundleColocationsApply(work: Work_, bundle: number, origin: number): boolean {
   if (origin === bundle || has(toSet(containers(work, bundle)), origin)) {
@@ -318,7 +305,7 @@ export function bundleColocationsApply(work: Work_, bundle: number, origin: numb
 
 /**
  * Whether the dependent's preferences count for the primary. Without `influence` they count only if the primary is inactive. A
- * bundle's connection never moves a healthy, active container. (spec/policy/constraints/colocations.mu:162)
+ * bundle's connection never moves a healthy, active container.
  */
 export function influences(work: Work_, c: Pull, primary: number): boolean {
   const dependent = itemAt(work.resources, c.dependent, '163:19')
@@ -329,7 +316,7 @@ export function influences(work: Work_, c: Pull, primary: number): boolean {
   return c.influence || size(other.active) === 0
 }
 
-/** Whether some available node has a non-negative score. (spec/policy/constraints/colocations.mu:183) */
+/** Whether some available node has a non-negative score. */
 export function anyNodeAllowed(work: Work_, scores: List<number | null>): boolean {
   return indices(scores).items.some(
     h => available(itemAt(work.hosts, h, '184:42')) && (itemAt(scores, h, '184:61') ?? -1) >= 0
@@ -339,7 +326,6 @@ export function anyNodeAllowed(work: Work_, scores: List<number | null>): boolea
 /**
  * Adds the node scores of `source`, multiplied by `weight`, to `scores`, and recurses through the colocations of `source`. Each
  * step multiplies the weight by the colocation's score divided by INFINITY. `seen` breaks cycles.
- * (spec/policy/constraints/colocations.mu:191)
  */
 export function propagatedScores(
   work: Work_,
@@ -395,7 +381,7 @@ export function propagatedScores(
 
 /**
  * One step of `propagatedScores`: adds to each node the best score of `source` among the nodes that match it in the colocation's
- * attribute. (spec/policy/constraints/colocations.mu:230)
+ * attribute.
  */
 export function addedScores(
   work: Work_,
@@ -429,7 +415,6 @@ export function addedScores(
 /**
  * Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if its magnitude exceeds
  * the primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
- * (spec/policy/constraints/colocations.mu:260)
  */
 export function addWeightedScore(
   work: Work_,
@@ -453,7 +438,7 @@ export function addWeightedScore(
 
 /**
  * The scores that `r` contributes. A later group member that is the dependent of an explicit colocation also has the group's
- * location scores. (spec/policy/constraints/colocations.mu:283)
+ * location scores.
  */
 export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> {
   const resource = itemAt(work.resources, r, '284:18')
@@ -471,7 +456,6 @@ export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> 
   }
 }
 
-/** spec/policy/constraints/colocations.mu:294 */
 export function scoresWithGroupLocations(work: Work_, r: number, group: number): List<number | null> {
   let scores: List<number | null> = itemAt(work.resources, r, '295:16').scores
   for (const l of itemAt(work.resources, group, '296:12').locations.items) {
@@ -489,15 +473,11 @@ export function scoresWithGroupLocations(work: Work_, r: number, group: number):
   return scores
 }
 
-/** spec/policy/constraints/colocations.mu:310 */
 export function hasOneAllowedNode(scores: List<number | null>): boolean {
   return size(new List<number | null>(scores.items.filter(s => (s ?? -1) >= 0))) === 1
 }
 
-/**
- * Whether two nodes have the same value of an attribute, or both lack it.
- * (spec/policy/constraints/colocations.mu:313)
- */
+/** Whether two nodes have the same value of an attribute, or both lack it. */
 export function sameAttribute(a: Host, b: Host, attribute: string): boolean {
   const v = get(a.attributes, attribute)
   if (v !== null) {
@@ -508,10 +488,7 @@ export function sameAttribute(a: Host, b: Host, attribute: string): boolean {
   return get(b.attributes, attribute) === null
 }
 
-/**
- * The best score among the available nodes that match `h` in an attribute. For #uname that is only `h` itself.
- * (spec/policy/constraints/colocations.mu:322)
- */
+/** The best score among the available nodes that match `h` in an attribute. For #uname that is only `h` itself. */
 export function bestMatchingScore(work: Work_, scores: List<number | null>, attribute: string, h: number): number {
   if (attribute === '#uname') {
     return available(itemAt(work.hosts, h, '324:25'))
@@ -534,7 +511,6 @@ export function bestMatchingScore(work: Work_, scores: List<number | null>, attr
 
 /**
  * Adds the preferences of the dependent of colocation `i` to the scores of `r`, if the colocation has influence.
- * (spec/policy/constraints/colocations.mu:337)
  */
 export function addDependentScores(given2: Work_, r: number, i: number): Work_ {
   const c = itemAt(given2.colocations, i, '338:11')

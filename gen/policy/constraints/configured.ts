@@ -21,10 +21,7 @@ import { type Work_, started, topOf, unknown_ } from '../../policy/state.ts'
 const file = 'spec/policy/constraints/configured.mu'
 const { itemAt } = partialOps(file)
 
-/**
- * Adds a configured colocation. Its influence defaults to the dependent's `critical`.
- * (spec/policy/constraints/configured.mu:15)
- */
+/** Adds a configured colocation. Its influence defaults to the dependent's `critical`. */
 export function unpackColocation(work: Work_, c: Colocation): Work_ {
   let work2: Work_ = work
   const colocation = alter(mandatoryColocation(c.name, c.dependent.resource, c.primary.resource), {
@@ -38,14 +35,13 @@ export function unpackColocation(work: Work_, c: Colocation): Work_ {
   return work2
 }
 
-/** A colocation for the Started role (2) applies to every role. (spec/policy/constraints/configured.mu:31) */
+/** A colocation for the Started role (2) applies to every role. */
 export function colocationRole(role: number): number {
   return role === started ? unknown_ : role
 }
 
 /**
  * Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
- * (spec/policy/constraints/configured.mu:34)
  */
 export function applyConstraints(work: Work_): Work_ {
   let work2: Work_ = work
@@ -125,7 +121,6 @@ export function applyConstraints(work: Work_): Work_ {
 /**
  * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
  * but only if history records an instance without an instance number. A constraint that resolves to None is dropped.
- * (spec/policy/constraints/configured.mu:84)
  */
 export function resolveEntry(work: Work_, e: number): number | null {
   const all = new List<number>(

@@ -23,7 +23,7 @@ const Bond$After = setOf<Bond>(['After'])
 const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 
-/** The connection resource that `r` is or contains, if any. (spec/policy/constraints/containers.mu:13) */
+/** The connection resource that `r` is or contains, if any. */
 export function connectionTo(work: Work_, r: number): number | null {
   return itemAt(work.resources, r, '14:6').connects !== null
     ? r
@@ -36,7 +36,7 @@ export function connectionTo(work: Work_, r: number): number | null {
       )
 }
 
-/** Adds the constraints between `r` and its container. (spec/policy/constraints/containers.mu:18) */
+/** Adds the constraints between `r` and its container. */
 export function addContainerConstraints(given2: Work_, r: number, container: number): Work_ {
   if (itemAt(given2.resources, r, '19:6').connects !== null) {
     const bundled = itemAt(given2.resources, r, '21:19').bundle !== null
@@ -55,7 +55,7 @@ export function addContainerConstraints(given2: Work_, r: number, container: num
   return colocateWithContainer(given2, r, container, infinity)
 }
 
-/** Bans a resource from all nodes except that of `connection`. (spec/policy/constraints/containers.mu:40) */
+/** Bans a resource from all nodes except that of `connection`. */
 export function restrictToGuestNode(given2: Work_, r: number, connection: number): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
@@ -67,7 +67,7 @@ export function restrictToGuestNode(given2: Work_, r: number, connection: number
   return work
 }
 
-/** Orders and colocates a resource with its container. (spec/policy/constraints/containers.mu:51) */
+/** Orders and colocates a resource with its container. */
 export function colocateWithContainer(work: Work_, r: number, container: number, colocationScore: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, container, 'Start', r, 'Start', Bond$Implies$Blocks)

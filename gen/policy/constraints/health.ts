@@ -17,7 +17,6 @@ const { itemAt } = partialOps(file)
 
 const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 
-/** spec/policy/constraints/health.mu:8 */
 export function applyNodeHealth(work: Work_): Work_ {
   let work2: Work_ = work
   const settings = merged(work2.cib.settings, emptyContext)
@@ -44,10 +43,7 @@ export function applyNodeHealth(work: Work_): Work_ {
   return work2
 }
 
-/**
- * The sum of a node's health attributes, plus node-health-base under the progressive strategy.
- * (spec/policy/constraints/health.mu:29)
- */
+/** The sum of a node's health attributes, plus node-health-base under the progressive strategy. */
 export function healthOf(settings: SortedMap<string, Value>, strategy: string, found: List<Value>): number {
   let sum2: number = strategy === 'progressive' ? scoreValue(settings, 'node-health-base', 0) : 0
   for (const v of found.items) {
@@ -56,10 +52,7 @@ export function healthOf(settings: SortedMap<string, Value>, strategy: string, f
   return sum2
 }
 
-/**
- * The score of one health attribute. The strategy gives the score of a colour; a number is its own score.
- * (spec/policy/constraints/health.mu:36)
- */
+/** The score of one health attribute. The strategy gives the score of a colour; a number is its own score. */
 export function healthScore(settings: SortedMap<string, Value>, strategy: string, v: Value): number {
   const tunable = strategy === 'progressive' || strategy === 'custom'
   const it = v.text

@@ -42,7 +42,6 @@ const Bond$Implied$Blocks = setOf<Bond>(['Implied', 'Blocks'])
 const Bond$Blocks$ShowsFirst = setOf<Bond>(['Blocks', 'ShowsFirst'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 
-/** spec/policy/constraints/implicit.mu:14 */
 export function addImplicitConstraints(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of work2.top.items) {
@@ -51,10 +50,7 @@ export function addImplicitConstraints(work: Work_): Work_ {
   return work2
 }
 
-/**
- * Adds the implicit constraints of a resource and its members. An unmanaged primitive has none.
- * (spec/policy/constraints/implicit.mu:19)
- */
+/** Adds the implicit constraints of a resource and its members. An unmanaged primitive has none. */
 export function constrainResource(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -68,10 +64,7 @@ export function constrainResource(work: Work_, r: number): Work_ {
   )
 }
 
-/**
- * Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
- * (spec/policy/constraints/implicit.mu:27)
- */
+/** Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization. */
 export function constrainPrimitive(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
@@ -97,10 +90,7 @@ export function constrainPrimitive(work: Work_, r: number): Work_ {
   return work2
 }
 
-/**
- * For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
- * (spec/policy/constraints/implicit.mu:47)
- */
+/** For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it. */
 export function orderForUtilization(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
   for (const h of itemAt(given2.resources, r, '49:12').active.items) {
@@ -132,7 +122,7 @@ export function orderForUtilization(given2: Work_, r: number): Work_ {
   return work
 }
 
-/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/constraints/implicit.mu:64) */
+/** Orders a group's pseudo-actions: stop, stopped, start, running. */
 export function orderGroupActions(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
@@ -143,7 +133,6 @@ export function orderGroupActions(work: Work_, r: number): Work_ {
 
 /**
  * Constrains a group and its members. Active members of an ordered group stop in reverse order, even across an inactive member.
- * (spec/policy/constraints/implicit.mu:71)
  */
 export function constrainGroup(work: Work_, r: number): Work_ {
   return nested(
@@ -180,7 +169,6 @@ export function constrainGroup(work: Work_, r: number): Work_ {
 
 /**
  * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
- * (spec/policy/constraints/implicit.mu:89)
  */
 export function constrainMember(
   work: Work_,
@@ -218,10 +206,7 @@ export function constrainMember(
   return work2
 }
 
-/**
- * The implicit colocation of a group member with the previous member.
- * (spec/policy/constraints/implicit.mu:121)
- */
+/** The implicit colocation of a group member with the previous member. */
 export function memberColocation(work: Work_, m: number, before2: number): Pull {
   return alter(mandatoryColocation('it stays with its group', m, before2), {
     explicit: false,
@@ -229,10 +214,7 @@ export function memberColocation(work: Work_, m: number, before2: number): Pull 
   })
 }
 
-/**
- * Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
- * (spec/policy/constraints/implicit.mu:129)
- */
+/** Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote. */
 export function orderAfterPrevious(work: Work_, b: number, m: number, promotable: boolean): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
@@ -249,10 +231,7 @@ export function orderAfterPrevious(work: Work_, b: number, m: number, promotable
   return work2
 }
 
-/**
- * Orders a clone's pseudo-actions, and the actions of its instances between them.
- * (spec/policy/constraints/implicit.mu:141)
- */
+/** Orders a clone's pseudo-actions, and the actions of its instances between them. */
 export function constrainClone(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -287,10 +266,7 @@ export function constrainClone(work: Work_, r: number): Work_ {
   )
 }
 
-/**
- * Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
- * (spec/policy/constraints/implicit.mu:169)
- */
+/** Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last. */
 export function orderRoleChanges(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = orderTasks(work2, r, 'Stopped', r, 'Promote', Bond$After)
@@ -301,7 +277,6 @@ export function orderRoleChanges(work: Work_, r: number): Work_ {
   return work2
 }
 
-/** spec/policy/constraints/implicit.mu:177 */
 export function constrainBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -318,7 +293,6 @@ export function constrainBundle(work: Work_, r: number): Work_ {
 
 /**
  * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
- * (spec/policy/constraints/implicit.mu:186)
  */
 export function constrainReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
@@ -353,10 +327,7 @@ export function constrainReplica(given2: Work_, r: number, p: Replica): Work_ {
   )
 }
 
-/**
- * Orders the pseudo-actions of a bundle's inner clone between those of the bundle.
- * (spec/policy/constraints/implicit.mu:212)
- */
+/** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. */
 export function orderInnerClone(work: Work_, r: number, clone: number): Work_ {
   return nested(
     () => {
@@ -388,7 +359,7 @@ export function orderInnerClone(work: Work_, r: number, clone: number): Work_ {
 
 /**
  * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
- * `ordered`. (spec/policy/constraints/implicit.mu:234)
+ * `ordered`.
  */
 export function constrainPromotable(work: Work_, r: number): Work_ {
   let work2: Work_ = work

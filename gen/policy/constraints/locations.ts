@@ -33,7 +33,6 @@ const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 
 /**
  * Evaluates a location constraint on every node, and records it as a `LocationScores`. `applyLocations` applies the scores later.
- * (spec/policy/constraints/locations.mu:15)
  */
 export function unpackLocation(work: Work_, l: Location): Work_ {
   let work2: Work_ = work
@@ -80,7 +79,7 @@ export function unpackLocation(work: Work_, l: Location): Work_ {
   return work2
 }
 
-/** Applies all location constraints, in reverse order of creation. (spec/policy/constraints/locations.mu:42) */
+/** Applies all location constraints, in reverse order of creation. */
 export function applyLocations(work: Work_): Work_ {
   let work2: Work_ = work
   for (const l of reverse(work2.locations).items) {
@@ -92,7 +91,6 @@ export function applyLocations(work: Work_): Work_ {
 /**
  * Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the members of
  * a group after the first, which they follow, unless the group has collocated=false.
- * (spec/policy/constraints/locations.mu:48)
  */
 export function applyLocation(work: Work_, r: number, l: Spot, addScores: boolean): Work_ {
   return nested(
@@ -121,7 +119,7 @@ export function applyLocation(work: Work_, r: number, l: Spot, addScores: boolea
 /**
  * Applies a location to the instances of a clone. As an optimisation for large clones, an instance copies the result of an earlier
  * one (`template`) that was in the same state. A result that added to `scoreChanges`, the log that explains scores, is not copied,
- * because each instance needs its own entries there. (spec/policy/constraints/locations.mu:68)
+ * because each instance needs its own entries there.
  */
 export function applyToInstances(given2: Work_, members: List<number>, l: Spot, addScores: boolean): Work_ {
   return nested(
@@ -165,7 +163,7 @@ export function applyToInstances(given2: Work_, members: List<number>, l: Spot, 
   )
 }
 
-/** Whether a location would have the same effect on two resources. (spec/policy/constraints/locations.mu:93) */
+/** Whether a location would have the same effect on two resources. */
 export function isAlike(one: Resource, other: Resource): boolean {
   return one.next === other.next &&
     one.exclusive === other.exclusive &&
@@ -175,7 +173,6 @@ export function isAlike(one: Resource, other: Resource): boolean {
 
 /**
  * Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
- * (spec/policy/constraints/locations.mu:100)
  */
 export function applyToBundle(work: Work_, bundle: number, l: Spot): Work_ {
   return nested(
@@ -200,7 +197,7 @@ export function applyToBundle(work: Work_, bundle: number, l: Spot): Work_ {
 
 /**
  * Applies a location to one resource, if its role is the resource's next role or `unknown`, which matches any. It allows the nodes,
- * adds the scores and sets the discovery mode. (spec/policy/constraints/locations.mu:113)
+ * adds the scores and sets the discovery mode.
  */
 export function applyToResource(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
   if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '114:38').next) {
@@ -264,17 +261,14 @@ export function applyToResource(given2: Work_, r: number, l: Spot, addScores: bo
   return work
 }
 
-/** The precedence of discovery modes: the highest wins. (spec/policy/constraints/locations.mu:141) */
+/** The precedence of discovery modes: the highest wins. */
 export function discoveryRank(d: Discovery): number {
   if (d === 'Always') return 0
   if (d === 'Never') return 1
   return 2
 }
 
-/**
- * Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
- * (spec/policy/constraints/locations.mu:148)
- */
+/** Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node. */
 export function applyStickiness(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of indices(work2.resources).items) {

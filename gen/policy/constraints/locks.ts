@@ -20,7 +20,6 @@ const { int, itemAt, replaceAt } = partialOps(file)
 
 /**
  * Applies locks to primitives, except clone instances, parts of bundles, fence devices and connection resources.
- * (spec/policy/constraints/locks.mu:12)
  */
 export function applyShutdownLocks(work: Work_): Work_ {
   let work2: Work_ = work
@@ -39,7 +38,7 @@ export function applyShutdownLocks(work: Work_): Work_ {
 
 /**
  * Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
- * when `lockLimit` seconds have passed or the resource is active again. (spec/policy/constraints/locks.mu:26)
+ * when `lockLimit` seconds have passed or the resource is active again.
  */
 export function applyShutdownLock(work: Work_, r: number, lockLimit: number): Work_ {
   const resource = itemAt(work.resources, r, '27:18')
@@ -69,7 +68,7 @@ export function applyShutdownLock(work: Work_, r: number, lockLimit: number): Wo
   }
 }
 
-/** Bans a resource from all nodes except the one it is locked to. (spec/policy/constraints/locks.mu:48) */
+/** Bans a resource from all nodes except the one it is locked to. */
 export function lockToNode(work: Work_, r: number, lockNode: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {

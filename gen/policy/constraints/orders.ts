@@ -31,7 +31,6 @@ const Bond$After$Implied = setOf<Bond>(['After', 'Implied'])
 const Bond$Counts$ShowsNext = setOf<Bond>(['Counts', 'ShowsNext'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** spec/policy/constraints/orders.mu:12 */
 export function taskOf(name2: string): Task {
   {
     if (name2 === taskStart) {
@@ -58,7 +57,6 @@ export function taskOf(name2: string): Task {
   }
 }
 
-/** spec/policy/constraints/orders.mu:20 */
 export function inverse(task: Task): Task {
   if (task === 'Start') return 'Stop'
   if (task === 'Stop') return 'Start'
@@ -66,7 +64,7 @@ export function inverse(task: Task): Task {
   return 'Promote'
 }
 
-/** Adds an ordering constraint, and its inverse if it is symmetrical. (spec/policy/constraints/orders.mu:28) */
+/** Adds an ordering constraint, and its inverse if it is symmetrical. */
 export function unpackOrder(given2: Work_, o: Order): Work_ {
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
@@ -90,7 +88,7 @@ export function unpackOrder(given2: Work_, o: Order): Work_ {
 
 /**
  * Adds the ordering between two members of adjacent resource sets, and its inverse. At least one of the sets has require-all=false;
- * other sets arrive as plain `Order`s. (spec/policy/constraints/orders.mu:47)
+ * other sets arrive as plain `Order`s.
  */
 export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
   const o = among2.order
@@ -120,7 +118,6 @@ export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
  * Adds one direction of an ordering between sets. `name` is the ID of the set of `r` if that has require-all=false, so that one
  * member suffices. That applies only to start and promote. Otherwise the pair is ordered only if it is `neighbours`: a sequential set
  * takes part only with its member nearest to the other set, and any other set with all its members.
- * (spec/policy/constraints/orders.mu:74)
  */
 export function orderSetMember(
   work: Work_,
@@ -150,12 +147,11 @@ export function orderSetMember(
   }
 }
 
-/** spec/policy/constraints/orders.mu:95 */
 export function isStartOrPromote(task: Task): boolean {
   return task === 'Start' || task === 'Promote'
 }
 
-/** The flags of the ordering as configured. (spec/policy/constraints/orders.mu:98) */
+/** The flags of the ordering as configured. */
 export function forwardFlags(o: Order): SortedSet<Bond> {
   const it = o.strength
   if (it === 'Mandatory') return !(o.symmetrical ?? true)
@@ -165,20 +161,14 @@ export function forwardFlags(o: Order): SortedSet<Bond> {
   return Bond$Serial
 }
 
-/**
- * The flags of the inverse ordering; none if it is asymmetric or of kind Serialize.
- * (spec/policy/constraints/orders.mu:108)
- */
+/** The flags of the inverse ordering; none if it is asymmetric or of kind Serialize. */
 export function inverseFlags(o: Order): SortedSet<Bond> {
   return o.strength === 'Serialize' || !(o.symmetrical ?? true)
     ? emptySet<Bond>()
     : o.strength === 'Mandatory' ? Bond$After$Implied : Bond$After
 }
 
-/**
- * The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering.
- * (spec/policy/constraints/orders.mu:114)
- */
+/** The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering. */
 export function cloneMinOf(work: Work_, o: Order): number {
   const resource = itemAt(work.resources, o.first, '115:18')
   if (resource.sort !== 'Clone') {
@@ -187,10 +177,7 @@ export function cloneMinOf(work: Work_, o: Order): number {
   return scoreValue(resource.meta, 'clone-min', o.requireAll ? 0 : 1)
 }
 
-/**
- * Orders `next` after a pseudo-action that is runnable if at least `minRunnable` of `firsts` are.
- * (spec/policy/constraints/orders.mu:121)
- */
+/** Orders `next` after a pseudo-action that is runnable if at least `minRunnable` of `firsts` are. */
 export function orderAfterMinRunnable(
   given2: Work_,
   key: Key,

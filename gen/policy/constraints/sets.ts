@@ -16,13 +16,11 @@ const { int, itemAt } = partialOps(file)
 /**
  * The members of one set, in configuration order. Those of a sequential set are also constrained among themselves. With `apart`
  * (anti-colocation or serialisation), each is paired with all earlier members, not only the previous one.
- * (spec/policy/constraints/sets.mu:6)
  */
 export type Members = Rec & { readonly names: List<string>; readonly sequential: boolean; readonly apart: boolean }
 
 /**
  * Two resources, each with the index of its set. `one` is the dependent of a colocation, or the first of an ordering.
- * (spec/policy/constraints/sets.mu:9)
  */
 export type Pair = Rec & {
   readonly one: string
@@ -58,7 +56,6 @@ const Pair$ = maker<Pair>('one', 'oneSet', 'other', 'otherSet')
 
 /**
  * The pairs of a colocation: each member of a sequential set depends on the previous member, and each set on the next set.
- * (spec/policy/constraints/sets.mu:12)
  */
 export function colocatedPairs(sets: List<Members>): List<Pair> {
   let all: List<Pair> = List.of<Pair>()
@@ -94,7 +91,7 @@ export function colocatedPairs(sets: List<Members>): List<Pair> {
   return all
 }
 
-/** The ordered pairs within one set. (spec/policy/constraints/sets.mu:35) */
+/** The ordered pairs within one set. */
 export function orderedWithin(members: Members): List<Pair> {
   let all: List<Pair> = List.of<Pair>()
   for (const i of drop(indices(members.names), 1).items) {
@@ -108,10 +105,7 @@ export function orderedWithin(members: Members): List<Pair> {
   return all
 }
 
-/**
- * The ordered pairs between two sets. A sequential set takes part only with its last or first member.
- * (spec/policy/constraints/sets.mu:48)
- */
+/** The ordered pairs between two sets. A sequential set takes part only with its last or first member. */
 export function orderedBetween(before2: Members, after: Members): List<Pair> {
   let all: List<Pair> = List.of<Pair>()
   for (const f of (before2.sequential ? drop(before2.names, size(before2.names) - 1) : before2.names).items) {

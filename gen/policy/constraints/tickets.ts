@@ -23,7 +23,7 @@ const TicketLost$ = maker<Cause>('kind')
 
 /**
  * The effective loss-policy. The default is demote for the promoted role, and otherwise stop. Without fencing, fence becomes
- * stop. (spec/policy/constraints/tickets.mu:13)
+ * stop.
  */
 export function lossPolicyOf(work: Work_, t: Ticket): string {
   if (t.loss === 'fence') {
@@ -35,17 +35,15 @@ export function lossPolicyOf(work: Work_, t: Ticket): string {
   return t.role === promoted ? 'demote' : 'stop'
 }
 
-/** spec/policy/constraints/tickets.mu:19 */
 export function granted(work: Work_, t: Ticket): boolean {
   return get(work.cib.tickets, t.ticket) !== null
 }
 
-/** Whether a ticket is granted and not in standby. (spec/policy/constraints/tickets.mu:21) */
+/** Whether a ticket is granted and not in standby. */
 export function usable(work: Work_, t: Ticket): boolean {
   return get(work.cib.tickets, t.ticket) === false
 }
 
-/** spec/policy/constraints/tickets.mu:23 */
 export function applyTicket(given2: Work_, t: Ticket): Work_ {
   const work = alter(given2, { tickets: append(given2.tickets, t) })
   return usable(work, t) ? work : applyTicketLoss(work, t.resource, t)
@@ -54,7 +52,6 @@ export function applyTicket(given2: Work_, t: Ticket): Work_ {
 /**
  * Applies a ticket that is revoked or in standby. The loss-policy applies only to active resources whose ticket is revoked.
  * Otherwise the resource is banned, unless only its promotion depends on the ticket (see `ticketForbidsPromotion`).
- * (spec/policy/constraints/tickets.mu:30)
  */
 export function applyTicketLoss(work: Work_, r: number, t: Ticket): Work_ {
   return nested(
@@ -112,7 +109,7 @@ export function applyTicketLoss(work: Work_, r: number, t: Ticket): Work_ {
   )
 }
 
-/** Whether a ticket forbids the promotion of all instances of a clone. (spec/policy/constraints/tickets.mu:63) */
+/** Whether a ticket forbids the promotion of all instances of a clone. */
 export function ticketForbidsPromotion(work: Work_, clone: number): boolean {
   return unownedForbidsPromotion(work, clone) ||
     work.tickets.items.some(t => t.resource === clone && t.role === promoted && !usable(work, t))

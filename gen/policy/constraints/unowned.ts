@@ -18,7 +18,7 @@ import { type Resource, type Work_, promoted, topOf } from '../../policy/state.t
 const file = 'spec/policy/constraints/unowned.mu'
 const { itemAt, nested } = partialOps(file)
 
-/** `waiter` may become active only while `other` is not. (spec/policy/constraints/unowned.mu:11) */
+/** `waiter` may become active only while `other` is not. */
 export type Opposites = Rec & { readonly waiter: Ticket; readonly other: Ticket }
 
 export const OppositesShape: RecordShape = {
@@ -30,7 +30,6 @@ export const OppositesShape: RecordShape = {
 
 const Opposites$ = maker<Opposites>('waiter', 'other')
 
-/** spec/policy/constraints/unowned.mu:13 */
 export function unownedIn(cib: Cib): List<Ticket> {
   let all: List<Ticket> = List.of<Ticket>()
   for (const constraint of cib.constraints.items) {
@@ -42,7 +41,6 @@ export function unownedIn(cib: Cib): List<Ticket> {
   return all
 }
 
-/** spec/policy/constraints/unowned.mu:21 */
 export function oppositesIn(cib: Cib): List<Opposites> {
   let all: List<Opposites> = List.of<Opposites>()
   for (const u of unownedIn(cib).items) {
@@ -67,7 +65,7 @@ export function oppositesIn(cib: Cib): List<Opposites> {
   return all
 }
 
-/** The resources that a ticket constraint names. (spec/policy/constraints/unowned.mu:34) */
+/** The resources that a ticket constraint names. */
 export function subjectsOf(work: Work_, t: Ticket): List<number> {
   return new List<number>(
     itemAt(work.namesakes, t.resource, '35:15').items.filter(
@@ -76,7 +74,6 @@ export function subjectsOf(work: Work_, t: Ticket): List<number> {
   )
 }
 
-/** spec/policy/constraints/unowned.mu:37 */
 export function leavesOf(work: Work_, resources: List<number>): List<number> {
   return nested(
     () => {
@@ -95,25 +92,19 @@ export function leavesOf(work: Work_, resources: List<number>): List<number> {
   )
 }
 
-/**
- * Whether a constrained resource may be active in the constraint's role. A failed resource may have any role.
- * (spec/policy/constraints/unowned.mu:46)
- */
+/** Whether a constrained resource may be active in the constraint's role. A failed resource may have any role. */
 export function mayBeActive(work: Work_, t: Ticket): boolean {
   return leavesOf(work, subjectsOf(work, t)).items.map(i => itemAt(work.resources, i, '47:16')).some(
     r => size(r.active) !== 0 && (t.role !== promoted || r.role === promoted || r.failed)
   )
 }
 
-/**
- * The `not.` constraints whose ticket is granted. A ticket in standby is still owned.
- * (spec/policy/constraints/unowned.mu:51)
- */
+/** The `not.` constraints whose ticket is granted. A ticket in standby is still owned. */
 export function excludedIn(cib: Cib): List<Ticket> {
   return new List<Ticket>(unownedIn(cib).items.filter(t => has(keysOf(cib.tickets), t.ticket)))
 }
 
-/** The constraints whose opposite may still be active. (spec/policy/constraints/unowned.mu:54) */
+/** The constraints whose opposite may still be active. */
 export function waitingIn(work: Work_): List<Ticket> {
   return new List<Ticket>(oppositesIn(work.cib).items.filter(o => mayBeActive(work, o.other)).map(o => o.waiter))
 }
@@ -121,7 +112,6 @@ export function waitingIn(work: Work_): List<Ticket> {
 /**
  * Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant never causes
  * fencing or a freeze: a constraint on the promoted role demotes unless its loss-policy is stop, and any other constraint stops.
- * (spec/policy/constraints/unowned.mu:59)
  */
 export function applyUnownedTickets(work: Work_): Work_ {
   let work2: Work_ = work
@@ -142,7 +132,6 @@ export function applyUnownedTickets(work: Work_): Work_ {
 
 /**
  * Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
- * (spec/policy/constraints/unowned.mu:78)
  */
 export function unownedForbidsPromotion(work: Work_, clone: number): boolean {
   const anyPromoted = leavesOf(work, List.of<number>(clone)).items.some(

@@ -18,7 +18,7 @@ import { type Action, type Task, type Work_, promoted, topOf } from '../../polic
 const file = 'spec/policy/graph/action-updates.mu'
 const { itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** A start or promotion that a colocation blocks. (spec/policy/graph/action-updates.mu:53) */
+/** A start or promotion that a colocation blocks. */
 export type Blockage = Rec & { readonly action: number; readonly cause: Cause }
 
 export const BlockageShape: RecordShape = {
@@ -36,7 +36,6 @@ const Blockage$ = maker<Blockage>('action', 'cause')
 
 /**
  * The reason to record for `a`. An existing reason is kept, and none is added if both actions belong to one resource.
- * (spec/policy/graph/action-updates.mu:11)
  */
 export function reasonFor(work: Work_, a: number, other: number, cause: Cause): Cause | null {
   const action = itemAt(work.actions, a, '12:16')
@@ -45,7 +44,7 @@ export function reasonFor(work: Work_, a: number, other: number, cause: Cause): 
     : cause
 }
 
-/** Replaces an action, and queues it to be revisited. (spec/policy/graph/action-updates.mu:17) */
+/** Replaces an action, and queues it to be revisited. */
 export function replaceAction(work: Work_, a: number, action: Action): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, { actions: replaceAt(work2.actions, a, action, '18:3') })
@@ -53,7 +52,7 @@ export function replaceAction(work: Work_, a: number, action: Action): Work_ {
   return work2
 }
 
-/** Makes `a` required because of the action `other`. (spec/policy/graph/action-updates.mu:23) */
+/** Makes `a` required because of the action `other`. */
 export function makeRequired(work: Work_, a: number, other: number): Work_ {
   if (!itemAt(work.actions, a, '24:10').optional) {
     return work
@@ -68,15 +67,12 @@ export function makeRequired(work: Work_, a: number, other: number): Work_ {
   )
 }
 
-/** Makes `a` unrunnable because of the action `other`. (spec/policy/graph/action-updates.mu:33) */
+/** Makes `a` unrunnable because of the action `other`. */
 export function blockBy(work: Work_, a: number, other: number): Work_ {
   return makeUnrunnable(work, a, reasonFor(work, a, other, ByUnrunnable$({ kind: 'ByUnrunnable', action: other })))
 }
 
-/**
- * Makes `a` unrunnable, and blocks the colocated dependents of its resource.
- * (spec/policy/graph/action-updates.mu:37)
- */
+/** Makes `a` unrunnable, and blocks the colocated dependents of its resource. */
 export function makeUnrunnable(work: Work_, a: number, reason: Cause | null): Work_ {
   if (!itemAt(work.actions, a, '38:10').runnable) {
     return work
@@ -87,7 +83,7 @@ export function makeUnrunnable(work: Work_, a: number, reason: Cause | null): Wo
   )
 }
 
-/** Makes `a` unmigratable because of the action `other`. (spec/policy/graph/action-updates.mu:43) */
+/** Makes `a` unmigratable because of the action `other`. */
 export function makeUnmigratable(work: Work_, a: number, other: number): Work_ {
   if (!itemAt(work.actions, a, '44:10').migratable) {
     return work
@@ -102,18 +98,12 @@ export function makeUnmigratable(work: Work_, a: number, other: number): Work_ {
   )
 }
 
-/**
- * If `a` is an unrunnable start or promotion, blocks the mandatory dependents of its outermost resource.
- * (spec/policy/graph/action-updates.mu:56)
- */
+/** If `a` is an unrunnable start or promotion, blocks the mandatory dependents of its outermost resource. */
 export function blockDependents(given2: Work_, a: number): Work_ {
   return blockEach(given2, blockagesBy(given2, a))
 }
 
-/**
- * Blocks these actions and their dependents, depth first. A chain of colocations can be too long for recursion.
- * (spec/policy/graph/action-updates.mu:59)
- */
+/** Blocks these actions and their dependents, depth first. A chain of colocations can be too long for recursion. */
 export function blockEach(work: Work_, blockages: List<Blockage>): Work_ {
   let work2: Work_ = work
   let due: List<Blockage> = blockages
@@ -131,7 +121,7 @@ export function blockEach(work: Work_, blockages: List<Blockage>): Work_ {
   return work2
 }
 
-/** The runnable actions that `a` blocks directly. (spec/policy/graph/action-updates.mu:70) */
+/** The runnable actions that `a` blocks directly. */
 export function blockagesBy(work: Work_, a: number): List<Blockage> {
   const action = itemAt(work.actions, a, '71:16')
   const task = action.task
@@ -147,10 +137,7 @@ export function blockagesBy(work: Work_, a: number): List<Blockage> {
   )
 }
 
-/**
- * Those of the mandatory dependents of `top`, provided that the task is unrunnable for all its members.
- * (spec/policy/graph/action-updates.mu:79)
- */
+/** Those of the mandatory dependents of `top`, provided that the task is unrunnable for all its members. */
 export function blockagesBelow(work: Work_, top: number, task: Task, cause: Cause): List<Blockage> {
   const possible = itemAt(work.resources, top, '81:17').members.items.some(
     m => given(latestAction(work, m, task, null), it => it !== null ? itemAt(work.actions, it, '83:24').runnable : true)
@@ -171,10 +158,7 @@ export function blockagesBelow(work: Work_, top: number, task: Task, cause: Caus
   return blocked
 }
 
-/**
- * The runnable actions with this task, of a resource and all its members.
- * (spec/policy/graph/action-updates.mu:98)
- */
+/** The runnable actions with this task, of a resource and all its members. */
 export function blockagesOf(work: Work_, r: number, task: Task, cause: Cause): List<Blockage> {
   return nested(
     () => {

@@ -16,13 +16,9 @@ import { cloneIn, containers } from '../../policy/unpack/replicas.ts'
 const file = 'spec/policy/graph/collective-flags.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-/** spec/policy/graph/collective-flags.mu:8 */
 export type Flags = Rec & { readonly optional: boolean; readonly runnable: boolean; readonly migratable: boolean }
 
-/**
- * Effective flags, with the scheduler state, because computing them may update the pseudo-action.
- * (spec/policy/graph/collective-flags.mu:10)
- */
+/** Effective flags, with the scheduler state, because computing them may update the pseudo-action. */
 export type Seen = Rec & { readonly work: Work_; readonly flags: Flags }
 
 export const FlagsShape: RecordShape = {
@@ -46,10 +42,7 @@ export const SeenShape: RecordShape = {
 const Flags$ = maker<Flags>('optional', 'runnable', 'migratable')
 const Seen$ = maker<Seen>('work', 'flags')
 
-/**
- * The task whose completion a pseudo-action marks, such as `Start` for `Running`.
- * (spec/policy/graph/collective-flags.mu:13)
- */
+/** The task whose completion a pseudo-action marks, such as `Start` for `Running`. */
 export function taskCompletedBy(task: Task): Task {
   if (task === 'Running') return 'Start'
   if (task === 'Stopped') return 'Stop'
@@ -58,21 +51,18 @@ export function taskCompletedBy(task: Task): Task {
   return task
 }
 
-/** The task of member `r` that corresponds to a task of its parent. (spec/policy/graph/collective-flags.mu:22) */
+/** The task of member `r` that corresponds to a task of its parent. */
 export function ownTask(work: Work_, r: number, task: Task): Task {
   return size(itemAt(work.resources, r, '23:6').members) === 0 ? taskCompletedBy(task) : task
 }
 
-/** The flags stored in the action itself. (spec/policy/graph/collective-flags.mu:26) */
+/** The flags stored in the action itself. */
 export function storedFlags(work: Work_, a: number): Flags {
   const action = itemAt(work.actions, a, '27:16')
   return Flags$({ optional: action.optional, runnable: action.runnable, migratable: action.migratable })
 }
 
-/**
- * The effective flags of an action, on one node or, with None, on any.
- * (spec/policy/graph/collective-flags.mu:32)
- */
+/** The effective flags of an action, on one node or, with None, on any. */
 export function effectiveFlags(work: Work_, a: number, node: number | null): Seen {
   return nested(
     () => {
@@ -90,7 +80,7 @@ export function effectiveFlags(work: Work_, a: number, node: number | null): See
 
 /**
  * A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
- * if it marks completion and a member's action is unrunnable. (spec/policy/graph/collective-flags.mu:44)
+ * if it marks completion and a member's action is unrunnable.
  */
 export function groupFlags(given2: Work_, a: number, r: number, node: number | null): Seen {
   let work: Work_ = given2
@@ -128,7 +118,6 @@ export function groupFlags(given2: Work_, a: number, r: number, node: number | n
 
 /**
  * The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
- * (spec/policy/graph/collective-flags.mu:71)
  */
 export function performingInstances(work: Work_, a: number, bundle: number): List<number> {
   const task = taskCompletedBy(itemAt(work.actions, a, '72:30').task)
@@ -143,10 +132,7 @@ export function performingInstances(work: Work_, a: number, bundle: number): Lis
   }
 }
 
-/**
- * A clone's action is required if any instance's is, and runnable if any instance's is.
- * (spec/policy/graph/collective-flags.mu:80)
- */
+/** A clone's action is required if any instance's is, and runnable if any instance's is. */
 export function cloneFlags(given2: Work_, a: number, members: List<number>, node: number | null): Seen {
   return nested(
     () => {
@@ -195,7 +181,6 @@ export function cloneFlags(given2: Work_, a: number, members: List<number>, node
 
 /**
  * The flags of an action as an ordering sees them on `node`. A clone's action is runnable if it is runnable on any node.
- * (spec/policy/graph/collective-flags.mu:109)
  */
 export function flagsForOrdering(work: Work_, a: number, node: number | null): Seen {
   const all = effectiveFlags(work, a, null)

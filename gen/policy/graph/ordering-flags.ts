@@ -39,7 +39,7 @@ export const propagatingFlags: List<Bond> = List.of<Bond>(
 
 /**
  * Applies all flags of a relation. `flags` and `nextFlags` are the effective flags of `first` and `next` (see
- * graph/collective-flags.mu). (spec/policy/graph/ordering-flags.mu:30)
+ * graph/collective-flags.mu).
  */
 export function applyOrderingFlags(
   work: Work_,
@@ -87,7 +87,7 @@ export function applyOrderingFlags(
   return work2
 }
 
-/** Puts an action in the graph even if it is optional. (spec/policy/graph/ordering-flags.mu:68) */
+/** Puts an action in the graph even if it is optional. */
 export function keepInGraph(work: Work_, a: number): Work_ {
   let work2: Work_ = work
   if (itemAt(work2.actions, a, '69:6').shown) {
@@ -99,10 +99,7 @@ export function keepInGraph(work: Work_, a: number): Work_ {
   return work2
 }
 
-/**
- * Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle.
- * (spec/policy/graph/ordering-flags.mu:74)
- */
+/** Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle. */
 export function propagateFlag(
   given2: Work_,
   first2: number,
@@ -135,7 +132,7 @@ export function propagateFlag(
 
 /**
  * Applies one flag if the action that it would change belongs to no resource. For `ThenImpliesFirst`, a required `first` becomes
- * unrunnable. (spec/policy/graph/ordering-flags.mu:95)
+ * unrunnable.
  */
 export function applyToNodeAction(given2: Work_, first2: number, next: number, flags: Flags, orderFlag: Bond): Work_ {
   if (orderFlag === 'Implies' && !flags.optional) {
@@ -147,14 +144,13 @@ export function applyToNodeAction(given2: Work_, first2: number, next: number, f
   return orderFlag === 'Implied' && !flags.optional ? blockBy(given2, first2, next) : given2
 }
 
-/** The members or instances of the resource of `next`. (spec/policy/graph/ordering-flags.mu:110) */
+/** The members or instances of the resource of `next`. */
 export function membersAfter(work: Work_, next: number): List<number> {
   const r = itemAt(work.actions, next, '110:69').resource
   if (r !== null) return instancesIn(work, r)
   return List.of<number>()
 }
 
-/** spec/policy/graph/ordering-flags.mu:115 */
 export function propagateToMembers(
   work: Work_,
   first2: number,
@@ -178,7 +174,6 @@ export function propagateToMembers(
   )
 }
 
-/** spec/policy/graph/ordering-flags.mu:130 */
 export function propagateToInstances(
   given2: Work_,
   first2: number,
@@ -213,7 +208,7 @@ export function propagateToInstances(
 
 /**
  * Whether a relation between two clones or bundles is interleaved. The dependent's option decides: that is the resource of
- * `first` when stopping or demoting, and that of `next` otherwise. (spec/policy/graph/ordering-flags.mu:156)
+ * `first` when stopping or demoting, and that of `next` otherwise.
  */
 export function interleaves(work: Work_, first2: number, next: number): boolean {
   const r = itemAt(work.actions, first2, '157:11').resource ?? -1
@@ -225,7 +220,7 @@ export function interleaves(work: Work_, first2: number, next: number): boolean 
   return interleaved(work, task === 'Stop' || task === 'Demote' ? r : s)
 }
 
-/** Whether a resource has instances. (spec/policy/graph/ordering-flags.mu:167) */
+/** Whether a resource has instances. */
 export function hasInstances(work: Work_, r: number): boolean {
   return itemAt(work.resources, r, '168:3').sort === 'Clone' || itemAt(work.resources, r, '168:41').sort === 'Bundle'
 }
@@ -233,7 +228,6 @@ export function hasInstances(work: Work_, r: number): boolean {
 /**
  * Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node. After a stop
  * or demote, instances are paired by their current nodes (`useCurrent`), and otherwise by their assigned nodes.
- * (spec/policy/graph/ordering-flags.mu:172)
  */
 export function applyInterleaved(
   work: Work_,
@@ -283,7 +277,7 @@ export function applyInterleaved(
 
 /**
  * The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
- * in it. (spec/policy/graph/ordering-flags.mu:197)
+ * in it.
  */
 export function instanceAction(
   work: Work_,
@@ -303,12 +297,10 @@ export function instanceAction(
   }
 }
 
-/** spec/policy/graph/ordering-flags.mu:208 */
 export function isRoleTask(task: Task): boolean {
   return task === 'Promote' || task === 'Promoted' || task === 'Demote' || task === 'Demoted'
 }
 
-/** spec/policy/graph/ordering-flags.mu:210 */
 export function orderPairIfPresent(
   given2: Work_,
   first2: number | null,
@@ -326,10 +318,7 @@ export function orderPairIfPresent(
   )
 }
 
-/**
- * Orders the actions of two interleaved instances, and applies the flag to them.
- * (spec/policy/graph/ordering-flags.mu:225)
- */
+/** Orders the actions of two interleaved instances, and applies the flag to them. */
 export function orderPair(given2: Work_, a: number, b: number, node: number | null, orderFlag: Bond): Work_ {
   return nested(
     () => {
@@ -345,10 +334,7 @@ export function orderPair(given2: Work_, a: number, b: number, node: number | nu
   )
 }
 
-/**
- * Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
- * (spec/policy/graph/ordering-flags.mu:234)
- */
+/** Unassigns and stops an instance that has no partner for a mandatory interleaved ordering. */
 export function stopUnpairedInstance(given2: Work_, i: number, next: number): Work_ {
   const before2 = itemAt(given2.resources, i, '235:16').place
   let work: Work_ = assignTo(given2, i, null, true, true)
@@ -360,7 +346,7 @@ export function stopUnpairedInstance(given2: Work_, i: number, next: number): Wo
   return work
 }
 
-/** Applies one flag to the two actions themselves, ignoring members. (spec/policy/graph/ordering-flags.mu:244) */
+/** Applies one flag to the two actions themselves, ignoring members. */
 export function applyFlag(given2: Work_, first2: number, next: number, flags: Flags, flag: Bond): Work_ {
   const a = itemAt(given2.actions, first2, '245:11')
   const b = itemAt(given2.actions, next, '246:11')
@@ -381,21 +367,20 @@ export function applyFlag(given2: Work_, first2: number, next: number, flags: Fl
   return given2
 }
 
-/** spec/policy/graph/ordering-flags.mu:265 */
 export function roleAt(work: Work_, a: number): number {
   const r = itemAt(work.actions, a, '265:54').resource
   if (r !== null) return itemAt(work.resources, r, '266:14').role
   return unknown_
 }
 
-/** Makes `first` unmigratable if `next` is unmigratable. (spec/policy/graph/ordering-flags.mu:271) */
+/** Makes `first` unmigratable if `next` is unmigratable. */
 export function propagateUnmigratable(work: Work_, first2: number, next: number): Work_ {
   return itemAt(work.actions, next, '272:6').migratable ? work : makeUnmigratable(work, first2, next)
 }
 
 /**
  * Applies `ThenImpliesFirst` if `next` is required. `first` becomes required only if its effective flags already say so, and
- * unmigratable if `next` is unmigratable. (spec/policy/graph/ordering-flags.mu:276)
+ * unmigratable if `next` is unmigratable.
  */
 export function applyThenImpliesFirst(given2: Work_, first2: number, next: number, flags: Flags): Work_ {
   const b = itemAt(given2.actions, next, '277:11')
@@ -406,14 +391,13 @@ export function applyThenImpliesFirst(given2: Work_, first2: number, next: numbe
   return flags.migratable ? propagateUnmigratable(work, first2, next) : work
 }
 
-/** spec/policy/graph/ordering-flags.mu:283 */
 export function applyUnmigratableThenBlocks(given2: Work_, first2: number, next: number): Work_ {
   const b = itemAt(given2.actions, next, '284:11')
   const work = b.migratable && b.runnable ? given2 : blockBy(given2, first2, next)
   return b.optional ? work : makeRequired(work, first2, next)
 }
 
-/** Turns a pseudo-action into a real action. (spec/policy/graph/ordering-flags.mu:290) */
+/** Turns a pseudo-action into a real action. */
 export function clearPseudo(work: Work_, a: number): Work_ {
   let work2: Work_ = work
   if (!itemAt(work2.actions, a, '291:10').pseudo) {
@@ -429,7 +413,6 @@ export function clearPseudo(work: Work_, a: number): Work_ {
 /**
  * Applies `IntermediateStop`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the
  * same managed resource. A required stop that is unrunnable blocks `next`.
- * (spec/policy/graph/ordering-flags.mu:298)
  */
 export function applyIntermediateStop(work: Work_, first2: number, next: number): Work_ {
   let work2: Work_ = work
@@ -450,7 +433,7 @@ export function applyIntermediateStop(work: Work_, first2: number, next: number)
 
 /**
  * Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already
- * stopped, or started on that node, as `next` would leave it. (spec/policy/graph/ordering-flags.mu:314)
+ * stopped, or started on that node, as `next` would leave it.
  */
 export function applyAsymmetric(given2: Work_, first2: number, next: number): Work_ {
   const b = itemAt(given2.actions, next, '315:11')
@@ -471,7 +454,7 @@ export function applyAsymmetric(given2: Work_, first2: number, next: number): Wo
   return done2 ? given2 : blockBy(makeRequired(given2, next, first2), next, first2)
 }
 
-/** The list that has only this node, or None if there is no node. (spec/policy/graph/ordering-flags.mu:329) */
+/** The list that has only this node, or None if there is no node. */
 export function oneOf(node: number | null): List<number> | null {
   if (node !== null) return List.of<number>(node)
   return null

@@ -22,7 +22,7 @@ import { interleaved } from '../../policy/unpack/resources.ts'
 const file = 'spec/policy/graph/probe-orderings.mu'
 const { itemAt, round } = partialOps(file)
 
-/** An ordering of `action` after all probes of `resource`. (spec/policy/graph/probe-orderings.mu:15) */
+/** An ordering of `action` after all probes of `resource`. */
 export type Caution = Rec & { readonly resource: number; readonly action: number; readonly bonds: SortedSet<Bond> }
 
 export const CautionShape: RecordShape = {
@@ -44,7 +44,6 @@ const Bond$Room = setOf<Bond>(['Room'])
 const Bond$Unmigrated$SameNode = setOf<Bond>(['Unmigrated', 'SameNode'])
 const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 
-/** spec/policy/graph/probe-orderings.mu:17 */
 export function probesOf(work: Work_, r: number): List<number> {
   return findActions(work, r, taskKey('Monitor'), null)
 }
@@ -52,7 +51,6 @@ export function probesOf(work: Work_, r: number): List<number> {
 /**
  * Collects the probe orderings. This must precede `propagateActionFlags`, which redirects relations to the completion of a
  * collective. The orderings are added after it, because most of them concern actions that turn out to be optional.
- * (spec/policy/graph/probe-orderings.mu:21)
  */
 export function collectProbeOrderings(work: Work_): List<Caution> {
   if (!work.options.probes) {
@@ -90,18 +88,12 @@ export function collectProbeOrderings(work: Work_): List<Caution> {
   return all
 }
 
-/**
- * Whether `next` is an action of `r` itself, or the stop of its container.
- * (spec/policy/graph/probe-orderings.mu:47)
- */
+/** Whether `next` is an action of `r` itself, or the stop of its container. */
 export function isOwn(work: Work_, r: number, next: Subject): boolean {
   return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '48:70').container
 }
 
-/**
- * The stops and demotions of other primitives that a start of `r` could cause through orderings.
- * (spec/policy/graph/probe-orderings.mu:51)
- */
+/** The stops and demotions of other primitives that a start of `r` could cause through orderings. */
 export function restartsCausedBy(work: Work_, r: number): List<number> {
   let frontier: SortedSet<number> = emptySet<number>()
   for (const p of probesOf(work, r).items) {
@@ -156,7 +148,6 @@ export function restartsCausedBy(work: Work_, r: number): List<number> {
 
 /**
  * Whether a restart propagates along a relation: through `FirstImpliesThen`, or from a collective resource to a member.
- * (spec/policy/graph/probe-orderings.mu:80)
  */
 export function propagatesRestart(work: Work_, r: number, relation: Tie): boolean {
   if (has(relation.bonds, 'Implies')) {
@@ -175,10 +166,7 @@ export function propagatesRestart(work: Work_, r: number, relation: Tie): boolea
     compatibleInstance(work, r, collective, unknown_, false) === member
 }
 
-/**
- * Adds the collected orderings for the actions that are required or marked `alwaysInGraph`.
- * (spec/policy/graph/probe-orderings.mu:97)
- */
+/** Adds the collected orderings for the actions that are required or marked `alwaysInGraph`. */
 export function addProbeOrderings(work: Work_, all: List<Caution>): Work_ {
   let work2: Work_ = work
   for (const c of all.items) {
@@ -200,7 +188,6 @@ export function addProbeOrderings(work: Work_, all: List<Caution>): Work_ {
 
 /**
  * If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
- * (spec/policy/graph/probe-orderings.mu:112)
  */
 export function blockUnprobedInstances(work: Work_): Work_ {
   let work2: Work_ = work

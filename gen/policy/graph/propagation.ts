@@ -47,7 +47,7 @@ const { int, itemAt, replaceAt, round } = partialOps(file)
 
 /**
  * `stable` is a cache. For an optional pseudo-action of a clone, it holds a snapshot of all actions from when `isStable` last held.
- * That result remains valid while the actions equal the snapshot. (spec/policy/graph/propagation.mu:51)
+ * That result remains valid while the actions equal the snapshot.
  */
 export type Swept = Rec & { readonly work: Work_; readonly calm: SortedMap<number, List<Action>> }
 
@@ -77,7 +77,6 @@ export const fromInstanceFlags: SortedSet<Bond> = Bond$After$ShowsNext
 
 /**
  * Blocks the dependents of unrunnable starts and promotions, and then visits actions from a worklist until none changes.
- * (spec/policy/graph/propagation.mu:16)
  */
 export function propagateActionFlags(work: Work_): Work_ {
   let work2: Work_ = work
@@ -123,7 +122,6 @@ export function propagateActionFlags(work: Work_): Work_ {
   return work2
 }
 
-/** spec/policy/graph/propagation.mu:47 */
 export function updateAction(given2: Work_, next: number): Work_ {
   return applyPredecessors(given2, next, emptyMap<number, List<Action>>()).work
 }
@@ -131,7 +129,6 @@ export function updateAction(given2: Work_, next: number): Work_ {
 /**
  * Applies all relations that lead to the action `next`. A clone has a relation with each instance, and computing its effective
  * flags for each would take quadratic time, so that is skipped while `isStable` holds.
- * (spec/policy/graph/propagation.mu:55)
  */
 export function applyPredecessors(given2: Work_, next: number, known: SortedMap<number, List<Action>>): Swept {
   if (itemAt(given2.actions, next, '56:6').least > 0) {
@@ -166,7 +163,7 @@ export function applyPredecessors(given2: Work_, next: number, known: SortedMap<
 
 /**
  * If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `toInstanceFlags` or
- * `fromInstanceFlags` flags, returns the pseudo-action. (spec/policy/graph/propagation.mu:90)
+ * `fromInstanceFlags` flags, returns the pseudo-action.
  */
 export function clonePseudoActionOf(work: Work_, t: number): number | null {
   const relation = itemAt(work.ties, t, '91:18')
@@ -181,7 +178,6 @@ export function clonePseudoActionOf(work: Work_, t: number): number | null {
   return fromInstance ? relation.next : null
 }
 
-/** spec/policy/graph/propagation.mu:104 */
 export function isOfInstance(work: Work_, a: number, pseudoAction: number): boolean {
   const r = itemAt(work.actions, a, '105:11').resource ?? -1
   const clone = itemAt(work.actions, pseudoAction, '106:15').resource ?? -1
@@ -194,7 +190,7 @@ export function isOfInstance(work: Work_, a: number, pseudoAction: number): bool
 
 /**
  * Whether `flagsForOrdering` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any
- * node. (spec/policy/graph/propagation.mu:117)
+ * node.
  */
 export function isStable(work: Work_, pseudoAction: number): boolean {
   const action = itemAt(work.actions, pseudoAction, '118:16')
@@ -209,10 +205,7 @@ export function isStable(work: Work_, pseudoAction: number): boolean {
   return !becomesRequired && members.items.some(i2 => canDo(work, i2, task))
 }
 
-/**
- * Whether the newest action of `r` with this task exists and is runnable.
- * (spec/policy/graph/propagation.mu:129)
- */
+/** Whether the newest action of `r` with this task exists and is runnable. */
 export function canDo(work: Work_, r: number, task: Task): boolean {
   const a = latestAction(work, r, task, null)
   if (a !== null) return itemAt(work.actions, a, '130:14').runnable
@@ -221,7 +214,6 @@ export function canDo(work: Work_, r: number, task: Task): boolean {
 
 /**
  * Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `minRunnable` predecessors are.
- * (spec/policy/graph/propagation.mu:135)
  */
 export function updateMinRunnable(given2: Work_, next: number): Work_ {
   let work: Work_ = given2
@@ -254,10 +246,7 @@ export function updateMinRunnable(given2: Work_, next: number): Work_ {
   return work
 }
 
-/**
- * The node of an action. A group's start counts as being on the group's assigned node.
- * (spec/policy/graph/propagation.mu:156)
- */
+/** The node of an action. A group's start counts as being on the group's assigned node. */
 export function actionNode(work: Work_, a: number): number | null {
   const action = itemAt(work.actions, a, '157:16')
   const r = action.resource
@@ -273,7 +262,6 @@ export function actionNode(work: Work_, a: number): number | null {
 
 /**
  * Applies one relation. It is disabled if it does not apply, and replaced if `effectiveFirst` gives a different first action.
- * (spec/policy/graph/propagation.mu:165)
  */
 export function applyRelation(work: Work_, t: number): Work_ {
   let work2: Work_ = work
@@ -333,17 +321,13 @@ export function applyRelation(work: Work_, t: number): Work_ {
   return work2
 }
 
-/**
- * Whether an action belongs to a primitive or to no resource, so that its effective flags are its stored flags.
- * (spec/policy/graph/propagation.mu:213)
- */
+/** Whether an action belongs to a primitive or to no resource, so that its effective flags are its stored flags. */
 export function isPrimitive(work: Work_, a: number): boolean {
   const r = itemAt(work.actions, a, '213:60').resource
   if (r !== null) return itemAt(work.resources, r, '214:14').sort === 'Primitive'
   return true
 }
 
-/** spec/policy/graph/propagation.mu:218 */
 export function isResourceActive(work: Work_, a: number): boolean {
   const r = itemAt(work.actions, a, '218:65').resource
   if (r !== null) return size(itemAt(work.resources, r, '219:14').active) !== 0
@@ -352,7 +336,7 @@ export function isResourceActive(work: Work_, a: number): boolean {
 
 /**
  * The action that `next` really waits for. An ordering after another collective's task waits for its completion (running instead
- * of start), or for the confirmed post notification if there is one. (spec/policy/graph/propagation.mu:225)
+ * of start), or for the confirmed post notification if there is one.
  */
 export function effectiveFirst(work: Work_, first2: number, next: number): number {
   const action = itemAt(work.actions, first2, '226:16')

@@ -25,7 +25,6 @@ const { itemAt } = partialOps(file)
 
 const Bond$Implies = setOf<Bond>(['Implies'])
 
-/** spec/policy/graph/relations.mu:7 */
 export function expandOrderings(work: Work_): Work_ {
   let work2: Work_ = work
   for (const o of work2.orderings.items) {
@@ -34,7 +33,6 @@ export function expandOrderings(work: Work_): Work_ {
   return work2
 }
 
-/** spec/policy/graph/relations.mu:11 */
 export function resourceAt(work: Work_, end: End): number | null {
   if (end.kind === 'Done') {
     const { action: a } = end
@@ -44,7 +42,6 @@ export function resourceAt(work: Work_, end: End): number | null {
   return r
 }
 
-/** spec/policy/graph/relations.mu:16 */
 export function actionsAt(work: Work_, end: End): List<number> {
   if (end.kind === 'Done') {
     const { action: a } = end
@@ -56,7 +53,7 @@ export function actionsAt(work: Work_, end: End): List<number> {
 
 /**
  * Relates every matching first action to every matching next action. The stop of a dangling migration does not make its own
- * resource restart. (spec/policy/graph/relations.mu:23)
+ * resource restart.
  */
 export function expand(work: Work_, o: Ordering): Work_ {
   let work2: Work_ = work
@@ -90,10 +87,7 @@ export function expand(work: Work_, o: Ordering): Work_ {
   return work2
 }
 
-/**
- * Whether a stop or demotion is unnecessary, because the resource already has the resulting role.
- * (spec/policy/graph/relations.mu:42)
- */
+/** Whether a stop or demotion is unnecessary, because the resource already has the resulting role. */
 export function isUnnecessary(work: Work_, r: number, task: Task): boolean {
   const role = roleOf(work, r)
   return role === stopped && task === 'Stop' || role === unpromoted && task === 'Demote'

@@ -42,7 +42,7 @@ export const nonBlockingFlags: SortedSet<Bond> = Bond$After$ShowsFirst$ShowsNext
 
 /**
  * Whether an action is in the graph. It must be runnable, and required or marked `alwaysInGraph`. An unmanaged resource keeps only
- * its monitors, and an agent action needs a usable node. (spec/policy/graph/synapses.mu:10)
+ * its monitors, and an agent action needs a usable node.
  */
 export function isInGraph(work: Work_, a: number): boolean {
   const action = itemAt(work.actions, a, '11:16')
@@ -70,7 +70,7 @@ export function isInGraph(work: Work_, a: number): boolean {
 
 /**
  * The actions of the graph: resource by resource, newest first, and then those of bundles and nodes, with the fencing of lost
- * nodes last. (spec/policy/graph/synapses.mu:30)
+ * nodes last.
  */
 export function graphOrder(work: Work_): List<number> {
   let all: List<number> = List.of<number>()
@@ -95,7 +95,6 @@ export function graphOrder(work: Work_): List<number> {
 
 /**
  * The creation order of an action. The fencing of a node in `nodesToFence` counts as older than all other actions.
- * (spec/policy/graph/synapses.mu:45)
  */
 export function creationOrder(work: Work_, a: number): number {
   const h = itemAt(work.actions, a, '45:61').host
@@ -111,7 +110,6 @@ export function creationOrder(work: Work_, a: number): number {
 
 /**
  * A resource and its descendants, in the order in which their actions enter the graph. A bundle itself is omitted.
- * (spec/policy/graph/synapses.mu:52)
  */
 export function graphResources(work: Work_, r: number): List<number> {
   return nested(
@@ -142,10 +140,7 @@ export function graphResources(work: Work_, r: number): List<number> {
   )
 }
 
-/**
- * The valid relations that lead to an action, merged into one for each predecessor.
- * (spec/policy/graph/synapses.mu:68)
- */
+/** The valid relations that lead to an action, merged into one for each predecessor. */
 export function relationsBefore(work: Work_, a: number): List<Tie> {
   const relations = new List<Tie>(
     sortBy(
@@ -179,7 +174,6 @@ export function relationsBefore(work: Work_, a: number): List<Tie> {
 
 /**
  * Whether a relation is enabled and permitted. Only `GuestAllowed` may order a container after an action on its own guest node.
- * (spec/policy/graph/synapses.mu:86)
  */
 export function isValidRelation(work: Work_, relation: Tie): boolean {
   const first2 = itemAt(work.actions, relation.first, '87:15')
@@ -196,7 +190,6 @@ export function isValidRelation(work: Work_, relation: Tie): boolean {
 
 /**
  * Whether the first action of a relation is an input of the second, even if it is not in the graph (the transition is then invalid).
- * (spec/policy/graph/synapses.mu:102)
  */
 export function isInput(work: Work_, relation: Tie): boolean {
   const first2 = itemAt(work.actions, relation.first, '103:15')
@@ -214,18 +207,12 @@ export function isInput(work: Work_, relation: Tie): boolean {
   return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && followsUnmanagedFailure(work, relation))
 }
 
-/**
- * Whether a relation exists only for utilization or anti-colocation, and so applies only on one node.
- * (spec/policy/graph/synapses.mu:118)
- */
+/** Whether a relation exists only for utilization or anti-colocation, and so applies only on one node. */
 export function isLocal(relation: Tie): boolean {
   return size(relation.bonds) === 1 && (has(relation.bonds, 'Room') || has(relation.bonds, 'SameNodeRequired'))
 }
 
-/**
- * Whether both actions concern the same node. For utilization, a migrate_to counts on its target.
- * (spec/policy/graph/synapses.mu:122)
- */
+/** Whether both actions concern the same node. For utilization, a migrate_to counts on its target. */
 export function onOneNode(work: Work_, relation: Tie): boolean {
   const next = itemAt(work.actions, relation.next, '123:14')
   const here = itemAt(work.actions, relation.first, '124:14').host
@@ -241,7 +228,6 @@ export function onOneNode(work: Work_, relation: Tie): boolean {
 
 /**
  * Whether a clone's action follows that of a failed, unmanaged resource. The clone does not wait for such a stop.
- * (spec/policy/graph/synapses.mu:137)
  */
 export function followsUnmanagedFailure(work: Work_, relation: Tie): boolean {
   const r = itemAt(work.actions, relation.first, '138:11').resource ?? -1
@@ -252,10 +238,7 @@ export function followsUnmanagedFailure(work: Work_, relation: Tie): boolean {
     itemAt(work.resources, s, '140:84').sort === 'Clone'
 }
 
-/**
- * Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration.
- * (spec/policy/graph/synapses.mu:144)
- */
+/** Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration. */
 export function breakMigrationCycles(work: Work_): Work_ {
   let work2: Work_ = work
   if (work2.options.placement === 'ByScore') {
@@ -276,7 +259,7 @@ export function breakMigrationCycles(work: Work_): Work_ {
   return work2
 }
 
-/** Whether `a` waits for `other`, directly or transitively. (spec/policy/graph/synapses.mu:159) */
+/** Whether `a` waits for `other`, directly or transitively. */
 export function waitsTransitively(work: Work_, a: number, other: number): boolean {
   let frontier: SortedSet<number> = setOf<number>([a])
   let seen: SortedSet<number> = frontier

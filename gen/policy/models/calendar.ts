@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Bounds,
   type CalendarUnit,
@@ -34,10 +35,8 @@ import {
 const file = 'spec/policy/models/calendar.mu'
 const { int, mod, valueAt } = partialOps(file)
 
-/** spec/policy/models/calendar.mu:5 */
 export type NextDay = Rec & { readonly kind: 'NextDay' }
 
-/** spec/policy/models/calendar.mu:6 */
 export type EvaluateDate = Rec & {
   readonly kind: 'EvaluateDate'
   readonly expression: DateExpression
@@ -119,7 +118,6 @@ function react(name: string): Reaction<DayCounterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/policy/models/calendar.mu:29 */
 function onNextDay(x: DayCounterWork): void {
   const { state } = x
   // the weekdays and leap years repeat after 28 years
@@ -179,14 +177,12 @@ function onNextDay(x: DayCounterWork): void {
   )
 }
 
-/** spec/policy/models/calendar.mu:47 */
 function onEvaluateDate(x: DayCounterWork, { expression, utc, offset }: EvaluateDate): void {
   const { state } = x
   state.matches = x.wrote(12, holdsAt(expression, LocalTime$({ utc, offset })))
   state.changes = x.wrote(13, nextChanges(expression, LocalTime$({ utc, offset })))
 }
 
-/** spec/policy/models/calendar.mu:25 */
 function monthLength({ state }: DayCounterReading): number {
   const isLeap = mod(valueAt(state.date, 'Years', '26:18'), 4, '26:18') === 0
   return valueAt(state.date, 'Months', '27:15') === 2
@@ -229,7 +225,6 @@ const rules: Rules<DayCounterConfig, DayCounterState> = {
   draft: (before, write) => produce<DayCounterState, Open<DayCounterState>>(before, write),
 }
 
-/** spec/policy/models/calendar.mu:8 */
 export const DayCounter: Machine<DayCounterConfig, DayCounterState, {
   hears: NextDay | EvaluateDate,
   emits: never,
@@ -238,7 +233,7 @@ export const DayCounter: Machine<DayCounterConfig, DayCounterState, {
   kind: 'machine',
   name: 'DayCounter',
   module: 'policy/models/calendar',
-  hash: 'dbd284046645add5bd2c981d4ab95024f615ac11946423f44414a5c365ec857e',
+  hash: $hashes['policy/models/calendar.DayCounter'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -74,7 +74,6 @@ const Unowned$ = maker<Constraint>('kind', '_1')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
 
-/** spec/policy/models/cibs.mu:11 */
 export function cibOf(facts: List<Fact>): Cib {
   let cib: Cib = Cib$({
     now: 1000,
@@ -99,12 +98,10 @@ export function cibOf(facts: List<Fact>): Cib {
   return alter(cib, { nodes: nodeEntries(cib.resources, facts) })
 }
 
-/** spec/policy/models/cibs.mu:33 */
 export function entryOf(cib: Cib, name2: string): number {
   return size(before(new List<string>(cib.resources.items.map(r => r.name)), name2))
 }
 
-/** spec/policy/models/cibs.mu:35 */
 export function declare(cib: Cib, fact: Fact): Cib {
   let cib2: Cib = cib
   if (fact.kind === 'Primitives') {
@@ -153,7 +150,6 @@ export function declare(cib: Cib, fact: Fact): Cib {
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:59 */
 export function addEntry(cib: Cib, name2: string, variant: Sort, parent: string): Cib {
   let cib2: Cib = cib
   const p = entryOf(cib2, parent)
@@ -188,7 +184,6 @@ export function addEntry(cib: Cib, name2: string, variant: Sort, parent: string)
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:80 */
 export function addCollective(cib: Cib, name2: string, variant: Sort, parent: string, members: List<string>): Cib {
   let cib2: Cib = cib
   cib2 = addEntry(cib2, name2, variant, parent)
@@ -198,7 +193,6 @@ export function addCollective(cib: Cib, name2: string, variant: Sort, parent: st
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:85 */
 export function addConnection(cib: Cib, name2: string, parent: string): Cib {
   let cib2: Cib = cib
   cib2 = addEntry(cib2, name2, 'Primitive', parent)
@@ -210,7 +204,6 @@ export function addConnection(cib: Cib, name2: string, parent: string): Cib {
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:91 */
 export function addGuest(cib: Cib, name2: string, container: string, parent: string): Cib {
   let cib2: Cib = cib
   cib2 = addEntry(cib2, container, 'Primitive', parent)
@@ -219,7 +212,6 @@ export function addGuest(cib: Cib, name2: string, container: string, parent: str
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:97 */
 export function addBundle(
   cib: Cib,
   replicas: number,
@@ -278,7 +270,6 @@ export function addBundle(
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:123 */
 export function addMeta(cib: Cib, name2: string, options: SortedMap<string, Setting>): Cib {
   let cib2: Cib = cib
   const e = entryOf(cib2, name2)
@@ -298,7 +289,6 @@ export function addMeta(cib: Cib, name2: string, options: SortedMap<string, Sett
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:128 */
 export function addOperation(
   cib: Cib,
   name2: string,
@@ -332,7 +322,6 @@ export function addOperation(
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:135 */
 export function setOption(cib: Cib, fact: Fact): Cib {
   let cib2: Cib = cib
   if (fact.kind === 'WithoutQuorum') {
@@ -373,7 +362,6 @@ export function setOption(cib: Cib, fact: Fact): Cib {
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:156 */
 export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
   return nested(
     () => {
@@ -487,12 +475,10 @@ export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
   )
 }
 
-/** spec/policy/models/cibs.mu:196 */
 export function onNode(node: string): Rule {
   return Attribute$({ kind: 'Attribute', name: '#uname', test: 'Equal', than: word(node), as: 'Text' })
 }
 
-/** spec/policy/models/cibs.mu:198 */
 export function locationOf(cib: Cib, name2: string, rule: Rule, score: number): Location {
   return Location$({
     name: 'location',
@@ -505,7 +491,6 @@ export function locationOf(cib: Cib, name2: string, rule: Rule, score: number): 
   })
 }
 
-/** spec/policy/models/cibs.mu:209 */
 export function orderOf(cib: Cib, one: string, next: string): Order {
   return Order$({
     name: 'order',

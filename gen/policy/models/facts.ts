@@ -17,17 +17,14 @@ import { type Rule, RuleShape, type Value } from '../../policy/values.ts'
 const file = 'spec/policy/models/facts.mu'
 const { int } = partialOps(file)
 
-/**
- * The value of an option or attribute. As a duration, a number counts seconds.
- * (spec/policy/models/facts.mu:10)
- */
+/** The value of an option or attribute. As a duration, a number counts seconds. */
 export type Setting =
   | Rec & { readonly kind: 'Yes' }
   | Rec & { readonly kind: 'No' }
   | Rec & { readonly kind: 'Number'; readonly _1: number }
   | Rec & { readonly kind: 'Word'; readonly _1: string }
 
-/** Roles are the constants of policy/state, and intervals are in seconds. (spec/policy/models/facts.mu:13) */
+/** Roles are the constants of policy/state, and intervals are in seconds. */
 export type Fact =
   | Rec & { readonly kind: 'ThirdNode' }
   | Rec & { readonly kind: 'WithoutQuorum' }
@@ -424,12 +421,11 @@ export const FactShape: EnumShape = {
 
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
-/** spec/policy/models/facts.mu:71 */
 export function word(given2: string): Value {
   return Value$({ text: given2, truth: null, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** The text of a number tells only whether it is 0. (spec/policy/models/facts.mu:74) */
+/** The text of a number tells only whether it is 0. */
 export function numeral(n: number): Value {
   return alter(word(n === 0 ? '0' : '1'), {
     score: n,
@@ -439,7 +435,6 @@ export function numeral(n: number): Value {
   })
 }
 
-/** spec/policy/models/facts.mu:79 */
 export function settingValue(setting: Setting): Value {
   if (setting.kind === 'Yes') return alter(word('true'), { truth: true })
   if (setting.kind === 'No') return alter(word('false'), { truth: false })

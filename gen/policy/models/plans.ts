@@ -34,6 +34,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Cause, CauseShape } from '../../policy/actions/causes.ts'
 import { reasonsOf } from '../../policy/assign/node-scores.ts'
 import { cibOf } from '../../policy/models/cibs.ts'
@@ -48,7 +49,7 @@ import { type Reason, ReasonShape, type Task, TaskShape, type Work_ } from '../.
 const file = 'spec/policy/models/plans.mu'
 const { div, int, itemAt } = partialOps(file)
 
-/** An action of the graph. Intervals are in seconds. (spec/policy/models/plans.mu:11) */
+/** An action of the graph. Intervals are in seconds. */
 export type PlannedAction =
   | Rec & { readonly kind: 'Do'; readonly task: Task; readonly name: string; readonly node: string }
   | Rec & { readonly kind: 'Pseudo'; readonly task: Task; readonly name: string }
@@ -67,7 +68,6 @@ export type PlannedAction =
 
 /**
  * Why an action is required or cannot run. `Due` names the action of another resource as required, unrunnable or unmigratable.
- * (spec/policy/models/plans.mu:28)
  */
 export type PlanReason =
   | Rec & { readonly kind: 'Because'; readonly name: string; readonly cause: Cause }
@@ -79,7 +79,6 @@ export type PlanReason =
     readonly task: Task
   }
 
-/** spec/policy/models/plans.mu:90 */
 export type Schedule = Rec & { readonly kind: 'Schedule'; readonly facts: List<Fact> }
 
 export const PlannedActionShape: EnumShape = {
@@ -164,10 +163,7 @@ const Do$ = maker<PlannedAction>('kind', 'task', 'name', 'node')
 const Due$ = maker<PlanReason>('kind', 'name', 'how', 'other', 'task')
 const Because$ = maker<PlanReason>('kind', 'name', 'cause')
 
-/**
- * The graph of exactly these actions, in which each is an input of the next one in its chain.
- * (spec/policy/models/plans.mu:31)
- */
+/** The graph of exactly these actions, in which each is an input of the next one in its chain. */
 export function chains(all: List<List<PlannedAction>>): SortedMap<PlannedAction, SortedSet<PlannedAction>> {
   let plan: SortedMap<PlannedAction, SortedSet<PlannedAction>> = emptyMap<PlannedAction, SortedSet<PlannedAction>>()
   for (const chain of all.items) {
@@ -186,7 +182,7 @@ export function chains(all: List<List<PlannedAction>>): SortedMap<PlannedAction,
   return plan
 }
 
-/** The instances of a clone are told apart only by their nodes. (spec/policy/models/plans.mu:42) */
+/** The instances of a clone are told apart only by their nodes. */
 export function planOf(transition: Transition): SortedMap<PlannedAction, SortedSet<PlannedAction>> {
   let plan: SortedMap<PlannedAction, SortedSet<PlannedAction>> = emptyMap<PlannedAction, SortedSet<PlannedAction>>()
   for (const synapse of transition.synapses.items) {
@@ -203,7 +199,6 @@ export function planOf(transition: Transition): SortedMap<PlannedAction, SortedS
   return plan
 }
 
-/** spec/policy/models/plans.mu:52 */
 export function planned(work: Work_, a: number): PlannedAction {
   const action = itemAt(work.actions, a, '53:16')
   const key = action.key
@@ -232,7 +227,7 @@ export function planned(work: Work_, a: number): PlannedAction {
     : Do$({ kind: 'Do', task: action.task, name: name2, node })
 }
 
-/** The resource of an action, or else its node. (spec/policy/models/plans.mu:68) */
+/** The resource of an action, or else its node. */
 export function ownerName(work: Work_, a: number): string {
   const r = itemAt(work.actions, a, '69:6').resource
   if (r !== null) return itemAt(work.resources, r, '69:47').name
@@ -241,7 +236,6 @@ export function ownerName(work: Work_, a: number): string {
   return ''
 }
 
-/** spec/policy/models/plans.mu:73 */
 export function planReason(work: Work_, name2: string, cause: Cause): PlanReason {
   if (cause.kind === 'ByRequired') {
     const { action: a } = cause
@@ -278,7 +272,6 @@ export function planReason(work: Work_, name2: string, cause: Cause): PlanReason
 
 /**
  * The scores with which each primitive was assigned: those of its allowed nodes, instance after instance, unless all are 0.
- * (spec/policy/models/plans.mu:81)
  */
 export function finalScores(work: Work_): SortedMap<string, List<number>> {
   let all: SortedMap<string, List<number>> = emptyMap<string, List<number>>()
@@ -353,7 +346,6 @@ function react(name: string): Reaction<PlannerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/policy/models/plans.mu:104 */
 function onSchedule(x: PlannerWork, { facts }: Schedule): void {
   const { state } = x
   const transition = schedule(cibOf(facts))
@@ -422,12 +414,11 @@ const rules: Rules<PlannerConfig, PlannerState> = {
   draft: (before, write) => produce<PlannerState, Open<PlannerState>>(before, write),
 }
 
-/** spec/policy/models/plans.mu:92 */
 export const Planner: Machine<PlannerConfig, PlannerState, { hears: Schedule, emits: never, messages: never }> = {
   kind: 'machine',
   name: 'Planner',
   module: 'policy/models/plans',
-  hash: '4e9440c4f99ac92682c5db7cb933bff2f53c87809ed4aa029674ac060710dd49',
+  hash: $hashes['policy/models/plans.Planner'],
   config: settings.fields,
   phases: [],
   state: rules.state,

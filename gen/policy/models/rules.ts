@@ -39,12 +39,11 @@ import { type Task, promoted, unknown_ } from '../../policy/state.ts'
 const file = 'spec/policy/models/rules.mu'
 const { int, itemAt, nested, range, round, sum, valueAt } = partialOps(file)
 
-/** An active primitive or instance. It `leads` if it is promoted. (spec/policy/models/rules.mu:11) */
+/** An active primitive or instance. It `leads` if it is promoted. */
 export type ActiveCopy = Rec & { readonly name: string; readonly node: string; readonly leads: boolean }
 
 /**
  * An executed graph. `earlier` has the actions that could run, each with all that it has waited for, directly or not.
- * (spec/policy/models/rules.mu:14)
  */
 export type Execution = Rec & {
   readonly facts: List<Fact>
@@ -97,7 +96,6 @@ const Property$ = maker<Fact>('kind', 'name', 'value')
 
 const Task$Start$MigrateFrom$Promote$Demote$Stop = setOf<Task>(['Start', 'MigrateFrom', 'Promote', 'Demote', 'Stop'])
 
-/** spec/policy/models/rules.mu:16 */
 export function executed(facts: List<Fact>, plan: SortedMap<PlannedAction, SortedSet<PlannedAction>>): Execution {
   let copies: SortedSet<ActiveCopy> = emptySet<ActiveCopy>()
   for (const fact of facts.items) {
@@ -134,7 +132,6 @@ export function executed(facts: List<Fact>, plan: SortedMap<PlannedAction, Sorte
   return e
 }
 
-/** spec/policy/models/rules.mu:38 */
 export function afterAction(copies: SortedSet<ActiveCopy>, action: PlannedAction): SortedSet<ActiveCopy> {
   if (action.kind === 'OnNode' && action.task === 'Fence') {
     const { node } = action
@@ -158,7 +155,6 @@ export function afterAction(copies: SortedSet<ActiveCopy>, action: PlannedAction
 
 /**
  * The facts after the transition: the history shows the final copies without failures, and the fenced nodes are off.
- * (spec/policy/models/rules.mu:47)
  */
 export function factsAfter(e: Execution): List<Fact> {
   let all: List<Fact> = new List<Fact>(
@@ -180,12 +176,11 @@ export function factsAfter(e: Execution): List<Fact> {
   return all
 }
 
-/** spec/policy/models/rules.mu:60 */
 export function states(e: Execution, fact: Fact): boolean {
   return e.facts.items.some(f => same(f, fact))
 }
 
-/** The primitives of a resource. (spec/policy/models/rules.mu:63) */
+/** The primitives of a resource. */
 export function leaves(e: Execution, name2: string): List<string> {
   for (const fact of e.facts.items) {
     matched: {
@@ -228,7 +223,6 @@ export function leaves(e: Execution, name2: string): List<string> {
   return List.of<string>(name2)
 }
 
-/** spec/policy/models/rules.mu:72 */
 export function limitOf(e: Execution, clone: string, option: string, otherwise: number): number {
   return first(
     new List<number>(
@@ -240,29 +234,24 @@ export function limitOf(e: Execution, clone: string, option: string, otherwise: 
     otherwise
 }
 
-/** spec/policy/models/rules.mu:75 */
 export function nodesOf(copies: SortedSet<ActiveCopy>, name2: string, role: number): SortedSet<string> {
   return setOf<string>(copies.items.filter(c => c.name === name2 && (c.leads || role !== promoted)).map(c => c.node))
 }
 
-/** spec/policy/models/rules.mu:78 */
 export function actionsOf(e: Execution, task: Task, name2: string): SortedSet<PlannedAction> {
   return setOf<PlannedAction>(e.earlier.keys.filter(a => a.kind === 'Do' ? a.task === task && a.name === name2 : false))
 }
 
-/** spec/policy/models/rules.mu:81 */
 export function fencedNodes(e: Execution): SortedSet<string> {
   return setOf<string>(
     clusterNodes(e.facts).items.filter(node => has(e.earlier, OnNode$({ kind: 'OnNode', task: 'Fence', node }))),
   )
 }
 
-/** spec/policy/models/rules.mu:84 */
 export function waitsFor(e: Execution, later: SortedSet<PlannedAction>, firsts: SortedSet<PlannedAction>): boolean {
   return later.items.every(a => subset(firsts, valueAt(e.earlier, a, '85:36')))
 }
 
-/** spec/policy/models/rules.mu:87 */
 export function activations(e: Execution): SortedSet<PlannedAction> {
   return setOf<PlannedAction>(
     e.earlier.keys.filter(a => a.kind === 'Do' && a.task === 'Start' || a.kind === 'Do' && a.task === 'Promote'),
@@ -271,7 +260,6 @@ export function activations(e: Execution): SortedSet<PlannedAction> {
 
 /**
  * The limits hold at the end. They also hold on the way, because starts wait for stops, and promotions for demotions.
- * (spec/policy/models/rules.mu:93)
  */
 export function keepsLimits(e: Execution, fact: Fact): boolean {
   return nested(
@@ -304,13 +292,11 @@ export function keepsLimits(e: Execution, fact: Fact): boolean {
   )
 }
 
-/** spec/policy/models/rules.mu:104 */
 export function atMost(e: Execution, name2: string, most: number): boolean {
   return size(nodesOf(e.final, name2, 0)) <= most &&
     waitsFor(e, actionsOf(e, 'Start', name2), actionsOf(e, 'Stop', name2))
 }
 
-/** spec/policy/models/rules.mu:107 */
 export function keepsLocation(e: Execution, fact: Fact): boolean {
   return nested(
     () => {
@@ -349,7 +335,6 @@ export function keepsLocation(e: Execution, fact: Fact): boolean {
   )
 }
 
-/** spec/policy/models/rules.mu:117 */
 export function keepsColocation(e: Execution, fact: Fact): boolean {
   return nested(
     () => {
@@ -390,7 +375,6 @@ export function keepsColocation(e: Execution, fact: Fact): boolean {
   )
 }
 
-/** spec/policy/models/rules.mu:128 */
 export function keepsOrder(e: Execution, fact: Fact): boolean {
   if (fact.kind === 'Before') {
     const { first: one, next } = fact
@@ -415,7 +399,6 @@ export function keepsOrder(e: Execution, fact: Fact): boolean {
 
 /**
  * `next` is active only if `one` has its role. It starts after `one` enters that role, and stops before `one` leaves it.
- * (spec/policy/models/rules.mu:137)
  */
 export function isOrdered(e: Execution, one: string, role: number, next: string): boolean {
   return (size(nodesOf(e.final, next, 0)) === 0 || size(nodesOf(e.final, one, role)) !== 0) &&
@@ -426,7 +409,6 @@ export function isOrdered(e: Execution, one: string, role: number, next: string)
 
 /**
  * A node that is lost, or on which a stop has failed, is fenced before any start or promotion. Without quorum there is neither.
- * (spec/policy/models/rules.mu:146)
  */
 export function keepsFencing(e: Execution, fact: Fact): boolean {
   return nested(
@@ -453,7 +435,6 @@ export function keepsFencing(e: Execution, fact: Fact): boolean {
   )
 }
 
-/** spec/policy/models/rules.mu:153 */
 export function justifiesFencing(e: Execution, fact: Fact, node: string): boolean {
   if (fact.kind === 'NodeLost') {
     const { node: n } = fact
@@ -474,12 +455,10 @@ export function justifiesFencing(e: Execution, fact: Fact, node: string): boolea
   }
 }
 
-/** spec/policy/models/rules.mu:160 */
 export function isRevoked(e: Execution): boolean {
   return !e.facts.items.some(f => f.kind === 'TicketGranted')
 }
 
-/** spec/policy/models/rules.mu:162 */
 export function keepsTicket(e: Execution, fact: Fact): boolean {
   if (fact.kind === 'NeedsTicket') {
     const { name: name2, role } = fact
@@ -493,7 +472,6 @@ export function keepsTicket(e: Execution, fact: Fact): boolean {
   return true
 }
 
-/** spec/policy/models/rules.mu:170 */
 export function keepsLossPolicy(e: Execution, fact: Fact): boolean {
   if (fact.kind === 'NeedsTicket') {
     const { name: name2, role, loss } = fact
@@ -512,7 +490,6 @@ export function keepsLossPolicy(e: Execution, fact: Fact): boolean {
   }
 }
 
-/** spec/policy/models/rules.mu:177 */
 export function appliesLoss(e: Execution, name2: string, role: number, loss: string): boolean {
   if (loss === 'freeze') {
     return same(nodesOf(e.final, name2, role), nodesOf(e.initial, name2, role))

@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { cibOf } from '../../policy/models/cibs.ts'
 import { type Fact, FactShape, type Setting } from '../../policy/models/facts.ts'
 import { type PlannedAction, planOf } from '../../policy/models/plans.ts'
@@ -47,7 +48,6 @@ import type { Rule } from '../../policy/values.ts'
 const file = 'spec/policy/models/small-cibs.mu'
 const { $oneOf, int, itemAt } = partialOps(file)
 
-/** spec/policy/models/small-cibs.mu:16 */
 export type ChooseFacts = Rec & { readonly kind: 'ChooseFacts' }
 
 export const ChooseFactsShape: RecordShape = { kind: 'record', name: 'ChooseFacts', tag: true, fields: [] }
@@ -74,24 +74,21 @@ export const sticky: Fact = DefaultIf$({
 
 export const losses: List<string> = List.of<string>('', 'stop', 'demote', 'fence', 'freeze')
 
-/** None of these facts, or one of them. (spec/policy/models/small-cibs.mu:57) */
+/** None of these facts, or one of them. */
 export function perhaps(facts: List<Fact>): List<List<Fact>> {
   return concat(List.of<List<Fact>>(take(facts, 0)), new List<List<Fact>>(facts.items.map(fact => List.of<Fact>(fact))))
 }
 
-/** spec/policy/models/small-cibs.mu:59 */
 export function anywhere(name2: string): List<List<Fact>> {
   return perhaps(
     List.of<Fact>(Runs$({ kind: 'Runs', name: name2, node: 'n1' }), Runs$({ kind: 'Runs', name: name2, node: 'n2' })),
   )
 }
 
-/** spec/policy/models/small-cibs.mu:60 */
 export function anyRole(node: string): List<List<Fact>> {
   return perhaps(List.of<Fact>(Runs$({ kind: 'Runs', name: 'p', node }), Leads$({ kind: 'Leads', name: 'p', node })))
 }
 
-/** spec/policy/models/small-cibs.mu:62 */
 export function trouble(): List<List<Fact>> {
   return perhaps(
     List.of<Fact>(
@@ -102,7 +99,6 @@ export function trouble(): List<List<Fact>> {
   )
 }
 
-/** spec/policy/models/small-cibs.mu:64 */
 export function promotable(): List<Fact> {
   return List.of<Fact>(
     PromotableOf$({ kind: 'PromotableOf', name: 'm', member: 'p' }),
@@ -162,7 +158,6 @@ function react(name: string): Reaction<CibChooserWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/policy/models/small-cibs.mu:29 */
 function onChooseFacts(x: CibChooserWork): void {
   const { config, state } = x
   if (!x.asked(0, state.chosen < size(config.shape))) return x.refuse(0) // the CIB is complete
@@ -237,7 +232,6 @@ const rules: Rules<CibChooserConfig, CibChooserState> = {
   draft: (before, write) => produce<CibChooserState, Open<CibChooserState>>(before, write),
 }
 
-/** spec/policy/models/small-cibs.mu:18 */
 export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   hears: ChooseFacts,
   emits: never,
@@ -246,7 +240,7 @@ export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   kind: 'machine',
   name: 'CibChooser',
   module: 'policy/models/small-cibs',
-  hash: '07b4035c9d5cd7fd9de99a93fd8c661edec763d21b5cb28e3b2c6bacb3655ba6',
+  hash: $hashes['policy/models/small-cibs.CibChooser'],
   config: settings.fields,
   phases: [],
   state: rules.state,

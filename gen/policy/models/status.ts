@@ -86,7 +86,6 @@ const History$ = maker<History>(
   'cleanedUp',
 )
 
-/** spec/policy/models/status.mu:10 */
 export function valueSet(name2: string, value: Setting): Block {
   return Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -94,12 +93,10 @@ export function valueSet(name2: string, value: Setting): Block {
   })
 }
 
-/** spec/policy/models/status.mu:13 */
 export function clusterNodes(facts: List<Fact>): List<string> {
   return facts.items.some(f => f.kind === 'ThirdNode') ? List.of<string>('n1', 'n2', 'n3') : List.of<string>('n1', 'n2')
 }
 
-/** spec/policy/models/status.mu:16 */
 export function nodeEntries(resources: List<ResourceEntry>, facts: List<Fact>): List<NodeEntry> {
   return concat(
     new List<NodeEntry>(clusterNodes(facts).items.map(node => nodeEntry(resources, facts, node, 'cluster'))),
@@ -116,7 +113,6 @@ export function nodeEntries(resources: List<ResourceEntry>, facts: List<Fact>): 
   )
 }
 
-/** spec/policy/models/status.mu:25 */
 export function nodeEntry(resources: List<ResourceEntry>, facts: List<Fact>, node: string, kind: string): NodeEntry {
   let entry: NodeEntry = NodeEntry$({
     name: node,
@@ -206,7 +202,6 @@ export function nodeEntry(resources: List<ResourceEntry>, facts: List<Fact>, nod
     : alter(entry, { peer: status })
 }
 
-/** spec/policy/models/status.mu:77 */
 export function historiesOn(
   resources: List<ResourceEntry>,
   facts: List<Fact>,
@@ -298,12 +293,10 @@ export function historiesOn(
   return new List<History>(pairs(all).map(([name7, entries]) => historyOf(resources, facts, name7, node, entries)))
 }
 
-/** spec/policy/models/status.mu:126 */
 export function usualCode(task: string, interval: number): number {
   return task === taskMonitor && interval === 0 ? exitNotRunning : exitOk
 }
 
-/** spec/policy/models/status.mu:128 */
 export function outcome(task: string, interval: number, code: number, expected: number): Outcome {
   return Outcome$({
     task,
@@ -320,10 +313,7 @@ export function outcome(task: string, interval: number, code: number, expected: 
   })
 }
 
-/**
- * A start, perhaps a promotion, and the first result of each recurring monitor for the resulting role.
- * (spec/policy/models/status.mu:144)
- */
+/** A start, perhaps a promotion, and the first result of each recurring monitor for the resulting role. */
 export function activation(resources: List<ResourceEntry>, name2: string, leads: boolean): List<Outcome> {
   let all: List<Outcome> = new List<Outcome>(
     List.of<string>(taskStart, taskPromote).items.filter(task => leads || task === taskStart).map(
@@ -343,10 +333,7 @@ export function activation(resources: List<ResourceEntry>, name2: string, leads:
   return all
 }
 
-/**
- * Appends the operations of the fact with the index `at`, and gives them their call IDs and times.
- * (spec/policy/models/status.mu:159)
- */
+/** Appends the operations of the fact with the index `at`, and gives them their call IDs and times. */
 export function record(
   all: SortedMap<string, List<Outcome>>,
   name2: string,
@@ -364,7 +351,6 @@ export function record(
   return all2
 }
 
-/** spec/policy/models/status.mu:169 */
 export function historyOf(
   resources: List<ResourceEntry>,
   facts: List<Fact>,

@@ -20,7 +20,7 @@ import { type Value, durationValue, emptyContext, merged, textValue } from '../.
 const file = 'spec/policy/unpack/failures.mu'
 const { div, int, itemAt, max, sum } = partialOps(file)
 
-/** A fail count, and the time of the last failure. (spec/policy/unpack/failures.mu:114) */
+/** A fail count, and the time of the last failure. */
 export type Count = Rec & { readonly count: number; readonly last: number }
 
 export const CountShape: RecordShape = {
@@ -35,7 +35,6 @@ const Count$ = maker<Count>('count', 'last')
 /**
  * Ranks on-fail values; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
  * reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
- * (spec/policy/unpack/failures.mu:14)
  */
 export function severity(onFail: string): number {
   if (onFail === 'ignore') return 0
@@ -50,10 +49,7 @@ export function severity(onFail: string): number {
   return 9
 }
 
-/**
- * The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
- * (spec/policy/unpack/failures.mu:28)
- */
+/** The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults. */
 export function operationOptions(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
   const resource = itemAt(work.resources, r, '29:18')
   const entry = itemAt(work.cib.resources, resource.entry, '30:15')
@@ -73,7 +69,6 @@ export function operationOptions(work: Work_, r: number, task: string, interval:
 
 /**
  * The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
- * (spec/policy/unpack/failures.mu:46)
  */
 export function onFailOf(work: Work_, r: number, task: string, interval: number): string {
   const configured = textValue(operationOptions(work, r, task, interval), 'on-fail', '')
@@ -114,20 +109,14 @@ export function onFailOf(work: Work_, r: number, task: string, interval: number)
   return 'restart'
 }
 
-/**
- * The default on-fail for a resource in a container or a remote connection, or "" for other resources.
- * (spec/policy/unpack/failures.mu:83)
- */
+/** The default on-fail for a resource in a container or a remote connection, or "" for other resources. */
 export function defaultOnFail(work: Work_, r: number, task: string, interval: number): string {
   return itemAt(work.resources, r, '84:6').container !== null
     ? 'container'
     : !losesConnection(work, r, task, interval) ? '' : itemAt(work.resources, r, '86:11').managed ? 'reset' : 'stop'
 }
 
-/**
- * Whether the failure of this operation means that the connection to a remote node is lost.
- * (spec/policy/unpack/failures.mu:90)
- */
+/** Whether the failure of this operation means that the connection to a remote node is lost. */
 export function losesConnection(work: Work_, r: number, task: string, interval: number): boolean {
   const h = itemAt(work.resources, r, '90:91').connects
   if (h !== null) return itemAt(work.hosts, h, '91:14').reach === 'Remote' &&
@@ -138,7 +127,7 @@ export function losesConnection(work: Work_, r: number, task: string, interval: 
 
 /**
  * The on-fail that a demote inherits from the recurring monitors for the promoted role: the last value that is set and is not demote.
- * It is "" if there is none. (spec/policy/unpack/failures.mu:97)
+ * It is "" if there is none.
  */
 export function promotedMonitorOnFail(operations: List<Operation>): string {
   const policies = new List<string>(
@@ -152,15 +141,12 @@ export function promotedMonitorOnFail(operations: List<Operation>): string {
   return last(policies) ?? ''
 }
 
-/** The role that a resource should have after a failure. (spec/policy/unpack/failures.mu:110) */
+/** The role that a resource should have after a failure. */
 export function roleAfter(task: string, onFail: string): number {
   return onFail === 'stop' ? stopped : task === taskPromote ? unpromoted : started
 }
 
-/**
- * The total fail count of a resource on a node. For an anonymous clone it covers all instances.
- * (spec/policy/unpack/failures.mu:117)
- */
+/** The total fail count of a resource on a node. For an anonymous clone it covers all instances. */
 export function failCountOn(work: Work_, r: number, h: number): Count {
   const resource = itemAt(work.resources, r, '118:18')
   const matching = new List<Failures>(
@@ -178,10 +164,7 @@ export function failCountOn(work: Work_, r: number, h: number): Count {
   })
 }
 
-/**
- * The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
- * (spec/policy/unpack/failures.mu:130)
- */
+/** The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it. */
 export function failureTimeoutOf(work: Work_, r: number): number {
   const resource = itemAt(work.resources, r, '131:18')
   const ms: number = resource.pause > 0 ? resource.pause : durationValue(resource.meta, 'failure-timeout', 0)
@@ -190,7 +173,7 @@ export function failureTimeoutOf(work: Work_, r: number): number {
 
 /**
  * Whether a resource has reached its migration-threshold on a node. Except in bundles, the failures of the resources whose container
- * it is (`contents`) count too. (spec/policy/unpack/failures.mu:140)
+ * it is (`contents`) count too.
  */
 export function reachedThreshold(work: Work_, r: number, h: number): boolean {
   const resource = itemAt(work.resources, r, '141:18')
@@ -202,10 +185,7 @@ export function reachedThreshold(work: Work_, r: number, h: number): boolean {
   return count > 0 && count >= resource.threshold
 }
 
-/**
- * The fail count after applying failure-timeout. A failure with on-fail=block never expires.
- * (spec/policy/unpack/failures.mu:149)
- */
+/** The fail count after applying failure-timeout. A failure with on-fail=block never expires. */
 export function unexpiredFailCount(work: Work_, r: number, h: number, timeout: number): Count {
   const all = failCountOn(work, r, h)
   const expired = timeout > 0 &&
@@ -215,7 +195,7 @@ export function unexpiredFailCount(work: Work_, r: number, h: number, timeout: n
   return expired ? Count$({ count: 0, last: 0 }) : all
 }
 
-/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:157) */
+/** Whether an operation with on-fail=block has failed on the node. */
 export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
   const blocking = new List<Operation>(
     itemAt(work.resources, r, '158:30').operations.items.filter(o => textValue(o.values, 'on-fail', '') === 'block'),
@@ -227,7 +207,7 @@ export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
   )
 }
 
-/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:165) */
+/** The operation history of a resource on a node, oldest first. */
 export function historyOn(work: Work_, r: number, h: number): List<Outcome> {
   const resource = itemAt(work.resources, r, '166:18')
   const p = itemAt(work.cib.nodes, h, '167:16').peer

@@ -74,7 +74,6 @@ import { type Block, scoreValue } from '../../policy/values.ts'
 const file = 'spec/policy/unpack/history.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** spec/policy/unpack/history.mu:116 */
 export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
 
 export const FoundShape: RecordShape = {
@@ -100,7 +99,7 @@ const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
 
 /**
  * Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
- * locks are disabled. (spec/policy/unpack/history.mu:23)
+ * locks are disabled.
  */
 export function unpackHistory(work: Work_): Work_ {
   let work2: Work_ = work
@@ -138,14 +137,13 @@ export function unpackHistory(work: Work_): Work_ {
   return work2
 }
 
-/** Schedules a stop of a container on its current node. (spec/policy/unpack/history.mu:53) */
+/** Schedules a stop of a container on its current node. */
 export function stopContainer(work: Work_, container: number): Work_ {
   const h = activeNodeOf(work, container)
   if (h !== null) return ensureAction(work, container, taskKey('Stop'), h, false).work
   return work
 }
 
-/** spec/policy/unpack/history.mu:58 */
 export function unpackNodeHistory(given2: Work_, h: number): Work_ {
   const p = itemAt(given2.cib.nodes, h, '58:77').peer
   if (p === null) return given2
@@ -160,7 +158,6 @@ export function unpackNodeHistory(given2: Work_, h: number): Work_ {
 
 /**
  * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `markProbedStopped`).
- * (spec/policy/unpack/history.mu:69)
  */
 export function unpackResourceHistories(work: Work_, h: number, histories: List<History>): Work_ {
   let work2: Work_ = work
@@ -184,19 +181,13 @@ export function unpackResourceHistories(work: Work_, h: number, histories: List<
   return work2
 }
 
-/**
- * Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
- * (spec/policy/unpack/history.mu:88)
- */
+/** Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster. */
 export function isNegativeProbe(entries: List<Outcome>): boolean {
   return size(entries) === 1 &&
     entries.items.every(o => isProbe(o) && o.status === statusDone && o.code === exitNotRunning && !o.latest)
 }
 
-/**
- * Whether a negative probe would change nothing about a resource except to mark it as probed.
- * (spec/policy/unpack/history.mu:93)
- */
+/** Whether a negative probe would change nothing about a resource except to mark it as probed. */
 export function allowsFastPath(resource: Resource, history: History): boolean {
   return resource.sort === 'Primitive' &&
     resource.unique &&
@@ -207,7 +198,7 @@ export function allowsFastPath(resource: Resource, history: History): boolean {
     size(resource.contents) === 0
 }
 
-/** Marks the resources of the fast path as probed, in one pass. (spec/policy/unpack/history.mu:103) */
+/** Marks the resources of the fast path as probed, in one pass. */
 export function markProbedStopped(given2: Work_): Work_ {
   const nodes = setOf<number>(
     indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '104:55').absent) !== 0),
@@ -229,10 +220,7 @@ export function markProbedStopped(given2: Work_): Work_ {
   })
 }
 
-/**
- * Reads one resource's history on a node, and creates an orphan if no resource matches it.
- * (spec/policy/unpack/history.mu:119)
- */
+/** Reads one resource's history on a node, and creates an orphan if no resource matches it. */
 export function unpackResourceHistory(given2: Work_, h: number, history: History): Work_ {
   const found = findResource(given2, h, history)
   const known = given(found.resource, it => it !== null ? found : createOrphan(found.work, history))
@@ -241,10 +229,7 @@ export function unpackResourceHistory(given2: Work_, h: number, history: History
   return known.work
 }
 
-/**
- * The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number.
- * (spec/policy/unpack/history.mu:132)
- */
+/** The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number. */
 export function findResource(work: Work_, h: number, history: History): Found {
   const named = new List<number>(
     allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '133:62').members) === 0),
@@ -277,10 +262,7 @@ export function findResource(work: Work_, h: number, history: History): Found {
   })
 }
 
-/**
- * Records the instance number that history uses, if it differs from the instance's own.
- * (spec/policy/unpack/history.mu:154)
- */
+/** Records the instance number that history uses, if it differs from the instance's own. */
 export function recordHistoryNumber(given2: Found, history: History): Found {
   let work: Work_ = given2.work
   const r = given2.resource
@@ -317,7 +299,6 @@ export function recordHistoryNumber(given2: Found, history: History): Found {
  * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
  * from the first inactive instance, or else from a new orphan instance. An orphan is also used for a second copy on one node, and
  * may be used on an offline or unclean node if the resource needs no fencing, so that the configured instance can start elsewhere.
- * (spec/policy/unpack/history.mu:166)
  */
 export function findAnonymousInstance(given2: Work_, clone: number, h: number, name2: string): Found {
   let inactive: number | null = null as number | null
@@ -372,14 +353,13 @@ export function findAnonymousInstance(given2: Work_, clone: number, h: number, n
 
 /**
  * Whether `findAnonymousInstance` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was
- * already `found`. (spec/policy/unpack/history.mu:203)
+ * already `found`.
  */
 export function canSkipInstance(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
     (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '205:81') !== h)
 }
 
-/** spec/policy/unpack/history.mu:207 */
 export function memberNamed(work: Work_, r: number, name2: string): number {
   return size(itemAt(work.resources, r, '208:6').members) === 0
     ? r
@@ -393,7 +373,7 @@ export function memberNamed(work: Work_, r: number, name2: string): number {
         r
 }
 
-/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:212) */
+/** The nodes on which a resource is active or has a pending operation. */
 export function activeOrPendingNodes(work: Work_, r: number): List<number> {
   return nested(
     () => {
@@ -421,7 +401,7 @@ export function activeOrPendingNodes(work: Work_, r: number): List<number> {
 
 /**
  * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
- * stop-orphan-resources is false. (spec/policy/unpack/history.mu:227)
+ * stop-orphan-resources is false.
  */
 export function createOrphan(given2: Work_, history: History): Found {
   if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '228:49').members) !== 0)) {
@@ -454,7 +434,6 @@ export function createOrphan(given2: Work_, history: History): Found {
   return Found$({ work, resource: r2 })
 }
 
-/** spec/policy/unpack/history.mu:246 */
 export function orphanEntry(cib: Cib, history: History): ResourceEntry {
   return ResourceEntry$({
     name: history.name,
@@ -471,7 +450,6 @@ export function orphanEntry(cib: Cib, history: History): ResourceEntry {
 
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
- * (spec/policy/unpack/history.mu:260)
  */
 export function replayHistory(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
@@ -505,10 +483,7 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
   return work2
 }
 
-/**
- * Creates optional actions for the recurring monitors that have been running since the last start.
- * (spec/policy/unpack/history.mu:276)
- */
+/** Creates optional actions for the recurring monitors that have been running since the last start. */
 export function recordActiveMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
   let work2: Work_ = work
   if (!itemAt(work2.hosts, h, '277:10').online) {
@@ -528,10 +503,7 @@ export function recordActiveMonitors(work: Work_, r: number, h: number, entries:
   return work2
 }
 
-/**
- * Whether a recurring operation is recorded as cancelled (execution status 1), without a later result.
- * (spec/policy/unpack/history.mu:292)
- */
+/** Whether a recurring operation is recorded as cancelled (execution status 1), without a later result. */
 export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
   return o.interval > 0 &&
     last(
@@ -542,7 +514,7 @@ export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
 
 /**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/unpack/history.mu:297)
+ * monitor implies one.
  */
 export function lastStartIndex(entries: List<Outcome>): number {
   let stop: number = -1
@@ -569,7 +541,7 @@ export function lastStartIndex(entries: List<Outcome>): number {
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:320)
+ * On an unclean node, fencing replaces that recovery.
  */
 export function applyResourceState(work: Work_, r: number, h: number, onFail: string): Work_ {
   let work2: Work_ = work
@@ -650,7 +622,7 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/unpack/history.mu:358)
+ * count for the node of its container.
  */
 export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
@@ -681,7 +653,6 @@ export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   return work2
 }
 
-/** spec/policy/unpack/history.mu:370 */
 export function setRole(work: Work_, r: number, role: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
@@ -690,10 +661,7 @@ export function setRole(work: Work_, r: number, role: number): Work_ {
   return work2
 }
 
-/**
- * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/unpack/history.mu:373)
- */
+/** Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too. */
 export function markProbed(work: Work_, r: number, h: number): Work_ {
   return nested(
     () => {

@@ -31,14 +31,12 @@ const { itemAt, nested, replaceAt, round } = partialOps(file)
 
 const Migration$ = maker<Migration>('source', 'target')
 
-/** spec/policy/unpack/migrations.mu:13 */
 export function nodeNamed(work: Work_, name2: string | null): number | null {
   return first(new List<number>(indices(work.hosts).items.filter(h => itemAt(work.hosts, h, '14:52').name === name2)))
 }
 
 /**
  * Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending one (call ID -1) is the newest.
- * (spec/policy/unpack/migrations.mu:17)
  */
 export function isNewer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
   if (a.call < 0 && b.call < 0) {
@@ -53,10 +51,7 @@ export function isNewer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
   return a.call < 0
 }
 
-/**
- * Whether node `h` has a start, stop or migration that is newer than the operation `than` of node `from`.
- * (spec/policy/unpack/migrations.mu:25)
- */
+/** Whether node `h` has a start, stop or migration that is newer than the operation `than` of node `from`. */
 export function movedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
   return historyOn(work, r, h).items.some(
     o => !same(o, than) &&
@@ -65,10 +60,7 @@ export function movedAfter(work: Work_, r: number, h: number, than: Outcome, fro
   )
 }
 
-/**
- * Whether a monitor on `h` found the resource stopped after the operation `than` of node `from`.
- * (spec/policy/unpack/migrations.mu:32)
- */
+/** Whether a monitor on `h` found the resource stopped after the operation `than` of node `from`. */
 export function stoppedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
   return historyOn(work, r, h).items.some(
     o => o.task === taskMonitor && o.code === exitNotRunning && o.status === statusDone && isNewer(o, than, h === from2)
@@ -78,7 +70,7 @@ export function stoppedAfter(work: Work_, r: number, h: number, than: Outcome, f
 /**
  * Interprets a successful migrate_to on `h`, unless newer operations supersede it. If migrate_from succeeded, the migration is
  * dangling: the source must still be stopped. If it is pending or absent, the migration is partial. If it failed, the resource
- * may be active on both nodes. (spec/policy/unpack/migrations.mu:39)
+ * may be active on both nodes.
  */
 export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): Work_ {
   let work2: Work_ = work
@@ -164,10 +156,7 @@ export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): 
   return work2
 }
 
-/**
- * Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start.
- * (spec/policy/unpack/migrations.mu:77)
- */
+/** Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start. */
 export function markMigrationFailed(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
@@ -184,7 +173,7 @@ export function markMigrationFailed(work: Work_, r: number): Work_ {
 
 /**
  * Interprets a failed migrate_to or migrate_from on `h`. The resource counts as active on the other node too, if that is online
- * and has history for it, none of it newer. (spec/policy/unpack/migrations.mu:85)
+ * and has history for it, none of it newer.
  */
 export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outcome): Work_ {
   let work2: Work_ = work
@@ -232,7 +221,6 @@ export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outc
 
 /**
  * Records that a resource and its ancestors are active on a node. A primitive on a node in maintenance becomes unmanaged.
- * (spec/policy/unpack/migrations.mu:115)
  */
 export function markActive(work: Work_, r: number, h: number): Work_ {
   return nested(
@@ -300,10 +288,7 @@ export function markActive(work: Work_, r: number, h: number): Work_ {
   )
 }
 
-/**
- * Whether a resource is active on several nodes. Unless it requires fencing, only clean online nodes count.
- * (spec/policy/unpack/migrations.mu:143)
- */
+/** Whether a resource is active on several nodes. Unless it requires fencing, only clean online nodes count. */
 export function isMultiplyActive(work: Work_, resource: Resource): boolean {
   const counted = new List<number>(
     resource.active.items.filter(
@@ -316,7 +301,6 @@ export function isMultiplyActive(work: Work_, resource: Resource): boolean {
 
 /**
  * Applies multiple-active=stop_only or block. actions/primitives.mu handles the values that restart the resource.
- * (spec/policy/unpack/migrations.mu:153)
  */
 export function applyMultipleActive(work: Work_, r: number): Work_ {
   let work2: Work_ = work

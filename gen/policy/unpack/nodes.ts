@@ -59,7 +59,6 @@ const JoinTimedOut$ = maker<Cause>('kind')
 const Departed$ = maker<Cause>('kind')
 const UnknownState$ = maker<Cause>('kind')
 
-/** spec/policy/unpack/nodes.mu:10 */
 export function unpackNodes(cib: Cib, options: Options): List<Host> {
   return new List<Host>(cib.nodes.items.map(n => unpackNode(cib, options, n)))
 }
@@ -67,7 +66,6 @@ export function unpackNodes(cib: Cib, options: Options): List<Host> {
 /**
  * Whether a node is a satellite: a remote node without a connection resource. Satellites are Muster's extension to Pacemaker. A
  * satellite joins, leaves and is lost like a cluster node, but does not run fence devices.
- * (spec/policy/unpack/nodes.mu:14)
  */
 export function isSatellite(node: NodeEntry): boolean {
   return node.permanent.items.some(block => has(block.values, '#satellite'))
@@ -76,7 +74,7 @@ export function isSatellite(node: NodeEntry): boolean {
 /**
  * A node's attributes; transient ones override permanent ones. A satellite's `#kind` is satellite in its `NodeEntry`, and becomes
  * remote only here. A version of Muster without satellites therefore takes it for a cluster node, and fences it when it is lost
- * instead of assuming that it is stopped. (spec/policy/unpack/nodes.mu:19)
+ * instead of assuming that it is stopped.
  */
 export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
   const all = merge(merged(node.permanent, emptyContext), merged(node.transient, emptyContext))
@@ -84,7 +82,6 @@ export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
   return isSatellite(node) ? merge(all, mapOf<string, Value>([['#kind', remote]])) : all
 }
 
-/** spec/policy/unpack/nodes.mu:25 */
 export function unpackNode(cib: Cib, options: Options, n: NodeEntry): Host {
   const attributes = attributesOf(n)
   const kind: Reach = (isSatellite(n) ? 'Member' : nodeKindOf(textValue(attributes, '#kind', 'cluster'))) as Reach
@@ -123,14 +120,12 @@ export function unpackNode(cib: Cib, options: Options, n: NodeEntry): Host {
   }
 }
 
-/** spec/policy/unpack/nodes.mu:59 */
 export function inBundle(cib: Cib, e: ResourceEntry): boolean {
   const p = e.parent
   if (p !== null) return itemAt(cib.resources, p, '60:14').sort === 'Bundle'
   return false
 }
 
-/** spec/policy/unpack/nodes.mu:64 */
 export function nodeKindOf(kind: string): Reach {
   return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
 }
@@ -138,7 +133,7 @@ export function nodeKindOf(kind: string): Reach {
 /**
  * Applies a cluster node's `node_state`. `p.member` (in_ccm) and `p.online` (crmd) are the times at which the node joined the cluster
  * and the controller group: 0 if it is not in it, and -1 if it never was. With no-quorum-policy=fence, the online nodes of an
- * inquorate partition are unclean. (spec/policy/unpack/nodes.mu:70)
+ * inquorate partition are unclean.
  */
 export function unpackNodeState(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   const node = alter(fresh, {
@@ -153,7 +148,7 @@ export function unpackNodeState(cib: Cib, options: Options, fresh: Host, p: Peer
     : unpacked
 }
 
-/** The state of a node when fencing is disabled. (spec/policy/unpack/nodes.mu:85) */
+/** The state of a node when fencing is disabled. */
 export function stateWithoutFencing(node: Host, p: Peer): Host {
   if (p.member <= 0) {
     return node
@@ -166,7 +161,7 @@ export function stateWithoutFencing(node: Host, p: Peer): Host {
 
 /**
  * The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
- * joining is pending. (spec/policy/unpack/nodes.mu:93)
+ * joining is pending.
  */
 export function stateWithFencing(cib: Cib, options: Options, node: Host, p: Peer): Host {
   if (node.shutdown) {
@@ -214,7 +209,7 @@ export function stateWithFencing(cib: Cib, options: Options, node: Host, p: Peer
     : asUnclean(seen, UnknownState$({ kind: 'UnknownState' }))
 }
 
-/** Marks a node as unclean, keeping the first cause. (spec/policy/unpack/nodes.mu:118) */
+/** Marks a node as unclean, keeping the first cause. */
 export function asUnclean(node: Host, cause: Cause): Host {
   return alter(node, { unclean: true, cause: node.cause ?? cause })
 }

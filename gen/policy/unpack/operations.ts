@@ -62,7 +62,7 @@ const { int, itemAt, nested, replaceAt } = partialOps(file)
 
 /**
  * The state while the history of resource `r` on node `h` is replayed. `onFail` is the most severe outstanding on-fail (see
- * unpack/failures.mu), and `failure` is the last failed operation. (spec/policy/unpack/operations.mu:20)
+ * unpack/failures.mu), and `failure` is the last failed operation.
  */
 export type Reading_ = Rec & {
   readonly work: Work_
@@ -72,13 +72,10 @@ export type Reading_ = Rec & {
   readonly failure: Outcome | null
 }
 
-/**
- * `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
- * (spec/policy/unpack/operations.mu:75)
- */
+/** `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared. */
 export type Age = Rec & { readonly over: boolean; readonly clears: boolean }
 
-/** An entry's status and exit code after remapping. (spec/policy/unpack/operations.mu:126) */
+/** An entry's status and exit code after remapping. */
 export type Meaning = Rec & { readonly reading: Reading_; readonly status: number; readonly code: number }
 
 export const ReadingShape: RecordShape = {
@@ -115,14 +112,13 @@ export const MeaningShape: RecordShape = {
 const Age$ = maker<Age>('over', 'clears')
 const Meaning$ = maker<Meaning>('reading', 'status', 'code')
 
-/** spec/policy/unpack/operations.mu:28 */
 export function isProbe(o: Outcome): boolean {
   return o.task === taskMonitor && o.interval === 0
 }
 
 /**
  * Whether an entry is a masked probe failure: the agent is not installed or a parameter is invalid, so the resource counts as
- * stopped. Failures in bundles are never masked. (spec/policy/unpack/operations.mu:32)
+ * stopped. Failures in bundles are never masked.
  */
 export function isMaskedProbeFailure(given2: Reading_, o: Outcome): boolean {
   return itemAt(given2.work.resources, given2.r, '33:3').bundle === null &&
@@ -130,10 +126,7 @@ export function isMaskedProbeFailure(given2: Reading_, o: Outcome): boolean {
     (o.code === exitNotInstalled || o.code === exitInvalidParameter || o.status === statusNotInstalled)
 }
 
-/**
- * Applies one history entry. Cancelled operations are skipped, and so are most expired failures.
- * (spec/policy/unpack/operations.mu:38)
- */
+/** Applies one history entry. Cancelled operations are skipped, and so are most expired failures. */
 export function unpackEntry(given2: Reading_, o: Outcome): Reading_ {
   if (o.status < statusPending || o.status === statusCancelled || !affectsState(o.task)) {
     return given2
@@ -161,7 +154,7 @@ export function unpackEntry(given2: Reading_, o: Outcome): Reading_ {
         : applyFailure(remapped.reading, o, remapped.status, remapped.code)
 }
 
-/** Whether a task can affect the state of a resource. (spec/policy/unpack/operations.mu:62) */
+/** Whether a task can affect the state of a resource. */
 export function affectsState(task: string): boolean {
   return task === taskMonitor ||
     task === taskStart ||
@@ -173,7 +166,6 @@ export function affectsState(task: string): boolean {
     task === taskAsyncmon
 }
 
-/** spec/policy/unpack/operations.mu:72 */
 export function isSuccess(code: number): boolean {
   return code === exitOk || code === exitNotRunning || code === exitPromoted
 }
@@ -181,7 +173,6 @@ export function isSuccess(code: number): boolean {
 /**
  * Applies failure-timeout to an entry. It expires only once the fail count has expired. With fencing and a reconnect_interval, a
  * connection's recurring monitor does not expire until its node has been fenced.
- * (spec/policy/unpack/operations.mu:79)
  */
 export function expiryOf(given2: Reading_, o: Outcome): Age {
   if (o.status === statusNotInstalled) {
@@ -206,10 +197,7 @@ export function expiryOf(given2: Reading_, o: Outcome): Age {
   })
 }
 
-/**
- * Whether the last failure is a start or monitor whose parameters have since changed.
- * (spec/policy/unpack/operations.mu:103)
- */
+/** Whether the last failure is a start or monitor whose parameters have since changed. */
 export function parametersChangedSinceFailure(given2: Reading_, o: Outcome): boolean {
   return o.latest &&
     (o.task === taskStart || o.task === taskMonitor) &&
@@ -217,12 +205,10 @@ export function parametersChangedSinceFailure(given2: Reading_, o: Outcome): boo
     o.parameters !== 'Unrecorded'
 }
 
-/** spec/policy/unpack/operations.mu:109 */
 export function scheduleClearFailCount(given2: Reading_): Reading_ {
   return alter(given2, { work: ensureAction(given2.work, given2.r, taskKey('ClearFailures'), given2.h, false).work })
 }
 
-/** spec/policy/unpack/operations.mu:112 */
 export function setRole(given2: Reading_, role: number): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
@@ -232,18 +218,12 @@ export function setRole(given2: Reading_, role: number): Reading_ {
   return alter(given2, { work })
 }
 
-/**
- * The resource to ban after a failure: the whole clone for an anonymous instance, and otherwise `r` itself.
- * (spec/policy/unpack/operations.mu:119)
- */
+/** The resource to ban after a failure: the whole clone for an anonymous instance, and otherwise `r` itself. */
 export function banTarget(work: Work_, r: number): number {
   return itemAt(work.resources, r, '119:54').unique ? r : topOf(work, r)
 }
 
-/**
- * Sets the role to Unpromoted in a promotable clone, and otherwise to Started.
- * (spec/policy/unpack/operations.mu:122)
- */
+/** Sets the role to Unpromoted in a promotable clone, and otherwise to Started. */
 export function setRunningRole(given2: Reading_): Reading_ {
   return setRole(
     given2,
@@ -253,7 +233,6 @@ export function setRunningRole(given2: Reading_): Reading_ {
 
 /**
  * Remaps the status of an entry by its exit code, to success or a soft, hard or fatal error. Some codes also set the role.
- * (spec/policy/unpack/operations.mu:129)
  */
 export function remapStatus(given2: Reading_, o: Outcome, expired: boolean): Meaning {
   if (isMaskedProbeFailure(given2, o)) {
@@ -296,10 +275,7 @@ export function remapStatus(given2: Reading_, o: Outcome, expired: boolean): Mea
   return Meaning$({ reading: given2, status: statusError, code })
 }
 
-/**
- * Records that the resource is cleanly stopped, which cancels any outstanding recovery.
- * (spec/policy/unpack/operations.mu:172)
- */
+/** Records that the resource is cleanly stopped, which cancels any outstanding recovery. */
 export function markStopped(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
@@ -318,10 +294,7 @@ export function markStopped(given2: Reading_): Reading_ {
   return alter(given2, { work, remedy: 'ignore' })
 }
 
-/**
- * Blocks a resource whose stop failed with a hard error, if its node cannot be fenced.
- * (spec/policy/unpack/operations.mu:180)
- */
+/** Blocks a resource whose stop failed with a hard error, if its node cannot be fenced. */
 export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
   if (o.task !== taskStop || mayFence(given2.work, given2.h)) {
     return given2
@@ -343,10 +316,7 @@ export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
   return alter(given2, { work })
 }
 
-/**
- * Applies a masked probe failure: the resource counts as stopped, and is banned from the node.
- * (spec/policy/unpack/operations.mu:189)
- */
+/** Applies a masked probe failure: the resource counts as stopped, and is banned from the node. */
 export function applyMaskedProbe(given2: Reading_, o: Outcome): Reading_ {
   const seen = applySuccess(given2, o, o.expected)
   return alter(seen, {
@@ -354,10 +324,7 @@ export function applyMaskedProbe(given2: Reading_, o: Outcome): Reading_ {
   })
 }
 
-/**
- * Applies a pending operation, unless a failure of the same operation is at least as recent.
- * (spec/policy/unpack/operations.mu:197)
- */
+/** Applies a pending operation, unless a failure of the same operation is at least as recent. */
 export function applyPending(given2: Reading_, o: Outcome): Reading_ {
   const newer: boolean = given(
     given2.failure,
@@ -414,7 +381,7 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
   return replay
 }
 
-/** Applies a successful operation. (spec/policy/unpack/operations.mu:222) */
+/** Applies a successful operation. */
 export function applySuccess(given2: Reading_, o: Outcome, code: number): Reading_ {
   if (code === exitNotInstalled || isMaskedProbeFailure(given2, o)) {
     return setRole(given2, stopped)
@@ -469,7 +436,6 @@ export function applySuccess(given2: Reading_, o: Outcome, code: number): Readin
 
 /**
  * Cancels the recovery from an earlier failure after a success. The on-fail values stop, ban, standby and fence remain in force.
- * (spec/policy/unpack/operations.mu:243)
  */
 export function clearRecovery(given2: Reading_): Reading_ {
   const onFail = given2.remedy
@@ -484,10 +450,7 @@ export function clearRecovery(given2: Reading_): Reading_ {
   return alter(given2, { work, remedy: 'ignore' })
 }
 
-/**
- * Marks the managed connection of the node as failed, after an operation could not reach its executor.
- * (spec/policy/unpack/operations.mu:254)
- */
+/** Marks the managed connection of the node as failed, after an operation could not reach its executor. */
 export function failConnection(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const c = itemAt(work.hosts, given2.h, '256:6').connection
@@ -512,7 +475,7 @@ export function failConnection(given2: Reading_): Reading_ {
 
 /**
  * Applies a failed operation. With on-fail=ignore it counts as a success. A hard error bans the resource from the node, and a
- * fatal error bans it from all nodes. (spec/policy/unpack/operations.mu:265)
+ * fatal error bans it from all nodes.
  */
 export function applyFailure(given2: Reading_, o: Outcome, status: number, code: number): Reading_ {
   return nested(
@@ -563,7 +526,7 @@ export function applyFailure(given2: Reading_, o: Outcome, status: number, code:
 
 /**
  * Records a failure and its on-fail value, and sets the current and next role accordingly. A failed stop bans the resource from the
- * node. (spec/policy/unpack/operations.mu:294)
+ * node.
  */
 export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail: string): Reading_ {
   let replay: Reading_ = alter(given2, {

@@ -36,7 +36,6 @@ const Options$ = maker<Options>(
   'pending',
 )
 
-/** spec/policy/unpack/options.mu:8 */
 export function optionsOf(cib: Cib): Options {
   const given2 = merged(cib.settings, emptyContext)
   const fencing = boolValue(given2, 'fencing-enabled', boolValue(given2, 'stonith-enabled', true))
@@ -65,15 +64,11 @@ export function optionsOf(cib: Cib): Options {
   })
 }
 
-/**
- * Whether fencing is enabled without any fence device. All resources are then unmanaged.
- * (spec/policy/unpack/options.mu:37)
- */
+/** Whether fencing is enabled without any fence device. All resources are then unmanaged. */
 export function lacksFenceDevice(options: Options): boolean {
   return options.fencing && !options.devices
 }
 
-/** spec/policy/unpack/options.mu:39 */
 export function placementOf(name2: string): Placement {
   if (name2 === 'utilization') return 'ByRoom'
   if (name2 === 'balanced') return 'Balanced'
@@ -83,7 +78,7 @@ export function placementOf(name2: string): Placement {
 
 /**
  * Parses no-quorum-policy. The value fence falls back to stop unless fencing is enabled and the partition has quorum or
- * no-quorum-panic is set. (spec/policy/unpack/options.mu:48)
+ * no-quorum-panic is set.
  */
 export function policyOf(cib: Cib, name2: string, fencing: boolean): Policy {
   if (name2 === 'ignore') {
@@ -98,12 +93,11 @@ export function policyOf(cib: Cib, name2: string, fencing: boolean): Policy {
   return (name2 === 'fence' || name2 === 'suicide') && fencing && (cib.panics || cib.quorate) ? 'FenceAll' : 'Halt'
 }
 
-/** Whether any resource, or rsc_defaults, provides or requires unfencing. (spec/policy/unpack/options.mu:58) */
+/** Whether any resource, or rsc_defaults, provides or requires unfencing. */
 export function usesUnfencing(cib: Cib): boolean {
   return namesUnfencing(cib.resourceDefaults) || cib.resources.items.some(r => namesUnfencing(r.meta))
 }
 
-/** spec/policy/unpack/options.mu:61 */
 export function namesUnfencing(blocks: List<Block>): boolean {
   return blocks.items.some(
     b => textValue(b.values, 'provides', '') === 'unfencing' || textValue(b.values, 'requires', '') === 'unfencing'

@@ -25,7 +25,6 @@ const ActiveThere$ = maker<Cause>('kind', 'resource', 'revocable')
 /**
  * Applies an on-fail value to resource `r` on node `h`. `isActive` means that history shows it as active there. The internal
  * values are reset (for a failed remote connection), container (restart-container) and ban (migrate).
- * (spec/policy/unpack/recovery.mu:12)
  */
 export function applyOnFail(work: Work_, r: number, h: number, onFail: string, isActive: boolean): Work_ {
   let work2: Work_ = work
@@ -80,7 +79,7 @@ export function applyOnFail(work: Work_, r: number, h: number, onFail: string, i
 
 /**
  * Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
- * reconnect_interval. (spec/policy/unpack/recovery.mu:41)
+ * reconnect_interval.
  */
 export function recoverConnection(work: Work_, r: number, h: number, isActive: boolean): Work_ {
   let work2: Work_ = work
@@ -115,7 +114,7 @@ export function recoverConnection(work: Work_, r: number, h: number, isActive: b
   return work2
 }
 
-/** Recovers a resource by restarting its container. (spec/policy/unpack/recovery.mu:55) */
+/** Recovers a resource by restarting its container. */
 export function recoverContainer(work: Work_, r: number, h: number, isActive: boolean): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
@@ -138,7 +137,7 @@ export function recoverContainer(work: Work_, r: number, h: number, isActive: bo
 
 /**
  * Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
- * if fencing is enabled. (spec/policy/unpack/recovery.mu:68)
+ * if fencing is enabled.
  */
 export function recoverFromOfflineNode(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work

@@ -19,7 +19,7 @@ import { boolValue, emptyContext, merged, textValue } from '../../policy/values.
 const file = 'spec/policy/unpack/remotes.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** The resource that runs a guest node, or None for other nodes. (spec/policy/unpack/remotes.mu:12) */
+/** The resource that runs a guest node, or None for other nodes. */
 export function containerOf(work: Work_, h: number): number | null {
   const r = itemAt(work.hosts, h, '12:60').connection
   if (r !== null) return itemAt(work.resources, r, '13:14').container
@@ -28,7 +28,6 @@ export function containerOf(work: Work_, h: number): number | null {
 
 /**
  * Whether actions can run on a node: it is online, or it is a guest that needs no reset and so comes up with its container.
- * (spec/policy/unpack/remotes.mu:18)
  */
 export function reachable(h: Host): boolean {
   return h.online || h.reach === 'Guest' && !h.renewed
@@ -36,7 +35,7 @@ export function reachable(h: Host): boolean {
 
 /**
  * Whether the history of a remote or guest node can be read yet: its connection, and any container, must be known to be started.
- * With shutdown locks, a remote node's history is always read. (spec/policy/unpack/remotes.mu:24)
+ * With shutdown locks, a remote node's history is always read.
  */
 export function isHistoryReadable(work: Work_, h: number): boolean {
   const r = itemAt(work.hosts, h, '24:66').connection
@@ -47,7 +46,7 @@ export function isHistoryReadable(work: Work_, h: number): boolean {
   return itemAt(work.resources, r, '28:13').role === started || work.options.shutdownLock !== null
 }
 
-/** Updates a node's state from that of its connection. (spec/policy/unpack/remotes.mu:33) */
+/** Updates a node's state from that of its connection. */
 export function updateFromConnection(given2: Work_, h: number): Work_ {
   const r = itemAt(given2.hosts, h, '33:80').connection
   if (r === null) return given2
@@ -60,7 +59,7 @@ export function updateFromConnection(given2: Work_, h: number): Work_ {
 
 /**
  * A node is online if its connection is started, and neither that nor its container has failed or stopped. A guest needs a reset
- * if its container has failed or its connection runs on a lost node. (spec/policy/unpack/remotes.mu:40)
+ * if its container has failed or its connection runs on a lost node.
  */
 export function stateFromConnection(work: Work_, node: Host, connection: Resource): Host {
   const up = connection.role === started
@@ -86,7 +85,6 @@ export function stateFromConnection(work: Work_, node: Host, connection: Resourc
 
 /**
  * Marks a remote or guest node as seen, and applies its attributes. An unmanaged connection puts the node in maintenance.
- * (spec/policy/unpack/remotes.mu:60)
  */
 export function unpackRemoteAttributes(given2: Work_, h: number): Work_ {
   const node = itemAt(given2.hosts, h, '61:14')
@@ -107,7 +105,6 @@ export function unpackRemoteAttributes(given2: Work_, h: number): Work_ {
   )
 }
 
-/** spec/policy/unpack/remotes.mu:79 */
 export function setNode(work: Work_, h: number, node: Host): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, { hosts: replaceAt(work2.hosts, h, node, '79:71') })
@@ -116,7 +113,6 @@ export function setNode(work: Work_, h: number, node: Host): Work_ {
 
 /**
  * Stops the connections of nodes that are shutting down, and sets the state of the nodes whose history was `unread`.
- * (spec/policy/unpack/remotes.mu:82)
  */
 export function finishRemoteNodes(given2: Work_, unread: List<number>): Work_ {
   let work: Work_ = given2
@@ -141,10 +137,7 @@ export function finishRemoteNodes(given2: Work_, unread: List<number>): Work_ {
   return work
 }
 
-/**
- * Discards a node's transient attributes, promotion scores and fail counts.
- * (spec/policy/unpack/remotes.mu:94)
- */
+/** Discards a node's transient attributes, promotion scores and fail counts. */
 export function discardTransientState(work: Work_, h: number): Work_ {
   let work2: Work_ = work
   const node = itemAt(work2.cib.nodes, h, '95:14')
@@ -172,7 +165,6 @@ export function discardTransientState(work: Work_, h: number): Work_ {
 /**
  * Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
  * resources. The container's ID is the name of the node attribute whose value is `#launcher`, because values lose their case.
- * (spec/policy/unpack/remotes.mu:102)
  */
 export function linkRemovedGuests(given2: Work_): Work_ {
   let work: Work_ = given2
@@ -208,7 +200,6 @@ export function linkRemovedGuests(given2: Work_): Work_ {
 
 /**
  * Marks a node as unclean, so that it is fenced. For a guest node, its managed container is marked as failed instead.
- * (spec/policy/unpack/remotes.mu:120)
  */
 export function markUnclean(given2: Work_, h: number, cause: Cause): Work_ {
   let work: Work_ = given2
@@ -244,10 +235,7 @@ export function markUnclean(given2: Work_, h: number, cause: Cause): Work_ {
   return work
 }
 
-/**
- * Whether a node can be fenced. A guest can if each node that runs its container is online or can be fenced.
- * (spec/policy/unpack/remotes.mu:145)
- */
+/** Whether a node can be fenced. A guest can if each node that runs its container is online or can be fenced. */
 export function mayFence(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
   if (c !== null) return itemAt(work.resources, c, '146:26').active.items.every(
@@ -259,7 +247,7 @@ export function mayFence(work: Work_, h: number): boolean {
 /**
  * Whether a fence device may fence a node. Without quorum, unless no-quorum-policy=ignore, only online nodes may be fenced. A
  * remote node also needs fence-remote-without-quorum, or all allowed nodes of its connection online, since another partition may
- * have connected to it. (spec/policy/unpack/remotes.mu:153)
+ * have connected to it.
  */
 export function mayFenceByDevice(work: Work_, options: Options, h: number): boolean {
   if (!options.fencing || !options.devices) {
@@ -284,7 +272,6 @@ export function mayFenceByDevice(work: Work_, options: Options, h: number): bool
 
 /**
  * Bans a resource from remote, guest and satellite nodes. Only cluster nodes can run connections and fence devices.
- * (spec/policy/unpack/remotes.mu:169)
  */
 export function banFromRemoteNodes(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
@@ -298,10 +285,7 @@ export function banFromRemoteNodes(given2: Work_, r: number): Work_ {
   return work
 }
 
-/**
- * After a connection is assigned, marks its node as online, or as shutting down if the connection will not run.
- * (spec/policy/unpack/remotes.mu:181)
- */
+/** After a connection is assigned, marks its node as online, or as shutting down if the connection will not run. */
 export function updateAssignedConnection(given2: Work_, r: number): Work_ {
   const h = itemAt(given2.resources, r, '181:84').connects
   if (h === null) return given2
@@ -312,7 +296,6 @@ export function updateAssignedConnection(given2: Work_, r: number): Work_ {
   )
 }
 
-/** spec/policy/unpack/remotes.mu:186 */
 export function stateAfterAssignment(node: Host, connection: Resource): Host {
   return connection.place === null || connection.next === stopped
     ? alter(node, { shutdown: true })

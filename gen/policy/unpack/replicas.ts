@@ -19,7 +19,6 @@ const Replica$ = maker<Replica>('container', 'address', 'connection', 'instance'
 
 /**
  * Groups the members of a bundle into replicas. The CIB reader creates them, and labels them with `#replica` (a number) and `#part`.
- * (spec/policy/unpack/replicas.mu:9)
  */
 export function linkReplicas(given2: Work_, bundle: number): Work_ {
   let work: Work_ = given2
@@ -84,12 +83,11 @@ export function linkReplicas(given2: Work_, bundle: number): Work_ {
   return work
 }
 
-/** spec/policy/unpack/replicas.mu:43 */
 export function partOf(meta: SortedMap<string, Value>): string {
   return textValue(meta, '#part', '')
 }
 
-/** Restricts a bundled instance, and its probes, to its own bundle node. (spec/policy/unpack/replicas.mu:46) */
+/** Restricts a bundled instance, and its probes, to its own bundle node. */
 export function restrictToBundleNode(work: Work_, instance: number | null, node: number | null): Work_ {
   let work2: Work_ = work
   if (instance === null || node === null) {
@@ -134,19 +132,18 @@ export function restrictToBundleNode(work: Work_, instance: number | null, node:
   return work2
 }
 
-/** spec/policy/unpack/replicas.mu:56 */
 export function containers(work: Work_, bundle: number): List<number> {
   return new List<number>(itemAt(work.resources, bundle, '56:85').replicas.items.map(p => p.container))
 }
 
-/** The containers of a bundle, or the members of any other resource. (spec/policy/unpack/replicas.mu:59) */
+/** The containers of a bundle, or the members of any other resource. */
 export function instancesIn(work: Work_, r: number): List<number> {
   return itemAt(work.resources, r, '60:6').sort === 'Bundle'
     ? containers(work, r)
     : itemAt(work.resources, r, '60:72').members
 }
 
-/** The clone of the resource that runs inside a bundle's containers. (spec/policy/unpack/replicas.mu:63) */
+/** The clone of the resource that runs inside a bundle's containers. */
 export function cloneIn(work: Work_, bundle: number): number | null {
   return last(
     new List<number>(
@@ -159,16 +156,12 @@ export function cloneIn(work: Work_, bundle: number): number | null {
 
 /**
  * The resource whose role counts for `r`: the instance inside it if it is a bundle's container, and otherwise `r`.
- * (spec/policy/unpack/replicas.mu:67)
  */
 export function roleHolder(work: Work_, r: number): number {
   return itemAt(work.resources, r, '67:52').inside ?? r
 }
 
-/**
- * Maps a bundle node to the node that its container is assigned to. Other nodes map to themselves.
- * (spec/policy/unpack/replicas.mu:70)
- */
+/** Maps a bundle node to the node that its container is assigned to. Other nodes map to themselves. */
 export function containerNode(work: Work_, h: number | null): number | null {
   if (h !== null) {
     if (itemAt(work.hosts, h, '71:21').closed) {

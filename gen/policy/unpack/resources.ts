@@ -100,10 +100,7 @@ const Resource$ = maker<Resource>(
   'busy',
 )
 
-/**
- * Appends the resource for CIB entry `e`, with all its members or instances.
- * (spec/policy/unpack/resources.mu:12)
- */
+/** Appends the resource for CIB entry `e`, with all its members or instances. */
 export function unpackResource(
   given2: Work_,
   e: number,
@@ -119,7 +116,6 @@ export function unpackResource(
   )
 }
 
-/** spec/policy/unpack/resources.mu:15 */
 export function addResource(work: Work_, resource: Resource): Work_ {
   return nested(
     () => {
@@ -186,7 +182,6 @@ export function addResource(work: Work_, resource: Resource): Work_ {
 
 /**
  * The initial state of a resource: stopped, unassigned, and allowed on all ordinary nodes if the cluster is symmetric.
- * (spec/policy/unpack/resources.mu:47)
  */
 export function resourceOf(work: Work_, e: number, parent: number | null, number2: number | null): Resource {
   const entry = itemAt(work.cib.resources, e, '48:15')
@@ -274,10 +269,7 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
   })
 }
 
-/**
- * The node of a connection resource, which has the same name as the resource.
- * (spec/policy/unpack/resources.mu:137)
- */
+/** The node of a connection resource, which has the same name as the resource. */
 export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
     ? null
@@ -291,16 +283,12 @@ export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
       )
 }
 
-/** spec/policy/unpack/resources.mu:143 */
 export function numberOf(value: Value | null): number | null {
   if (value !== null) return value.number
   return null
 }
 
-/**
- * Links each primitive to the container that it runs in. The members of groups and clones inherit the setting.
- * (spec/policy/unpack/resources.mu:149)
- */
+/** Links each primitive to the container that it runs in. The members of groups and clones inherit the setting. */
 export function linkContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
@@ -333,15 +321,11 @@ export function linkContainers(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/unpack/resources.mu:165 */
 export function thresholdOf(given2: number): number {
   return given2 < 0 ? infinity : given2
 }
 
-/**
- * The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults.
- * (spec/policy/unpack/resources.mu:168)
- */
+/** The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults. */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
   const context = alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
   const inherited = parent !== null ? itemAt(work.resources, parent, '171:16').meta : emptyMap<string, Value>()
@@ -356,16 +340,13 @@ export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null)
   return merge(merge(inherited, merged(work.cib.resourceDefaults, context)), own)
 }
 
-/**
- * Whether a clone is globally unique. The default is true if clone-node-max is above 1.
- * (spec/policy/unpack/resources.mu:185)
- */
+/** Whether a clone is globally unique. The default is true if clone-node-max is above 1. */
 export function isGloballyUnique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
   return boolValue(meta, 'globally-unique', scoreValue(meta, 'clone-node-max', 1) > 1) &&
     supportsUniqueClones(cib, clone)
 }
 
-/** Only OCF and fence agents support globally unique clones. (spec/policy/unpack/resources.mu:189) */
+/** Only OCF and fence agents support globally unique clones. */
 export function supportsUniqueClones(cib: Cib, entry: ResourceEntry): boolean {
   return nested(
     () => {
@@ -379,7 +360,6 @@ export function supportsUniqueClones(cib: Cib, entry: ResourceEntry): boolean {
 
 /**
  * The effective `requires`. Fence devices and connections (`device`) default to quorum, because they cannot wait for fencing.
- * (spec/policy/unpack/resources.mu:194)
  */
 export function requiresOf(options: Options, requires: string, device: boolean): Need {
   if (requires === 'nothing') {
@@ -400,10 +380,7 @@ export function requiresOf(options: Options, requires: string, device: boolean):
   return options.policy === 'Ignore' ? 'Nothing' : 'Quorum'
 }
 
-/**
- * The highest role that target-role allows, or `unknown` if there is no limit.
- * (spec/policy/unpack/resources.mu:204)
- */
+/** The highest role that target-role allows, or `unknown` if there is no limit. */
 export function targetRoleOf(meta: SortedMap<string, Value>, promotable: boolean): number {
   const role = textValue(meta, 'target-role', 'started')
   if (role === 'stopped') {
@@ -414,7 +391,7 @@ export function targetRoleOf(meta: SortedMap<string, Value>, promotable: boolean
 
 /**
  * clone-max, or a bundle's number of replicas. The default is the number of nodes, excluding removed remote nodes and the nodes
- * of bundles that are configured after the clone. (spec/policy/unpack/resources.mu:214)
+ * of bundles that are configured after the clone.
  */
 export function cloneMax(work: Work_, clone: number): number {
   const resource = itemAt(work.resources, clone, '215:18')
@@ -434,10 +411,7 @@ export function cloneMax(work: Work_, clone: number): number {
   )
 }
 
-/**
- * clone-node-max, which is 1 for an anonymous clone, or a bundle's replicas-per-host.
- * (spec/policy/unpack/resources.mu:231)
- */
+/** clone-node-max, which is 1 for an anonymous clone, or a bundle's replicas-per-host. */
 export function cloneNodeMax(work: Work_, clone: number): number {
   const resource = itemAt(work.resources, clone, '232:18')
   if (resource.sort === 'Bundle') {
@@ -446,13 +420,11 @@ export function cloneNodeMax(work: Work_, clone: number): number {
   return resource.unique ? Math.max(0, scoreValue(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/unpack/resources.mu:237 */
 export function promotedMax(work: Work_, clone: number): number {
   const meta = itemAt(work.resources, clone, '238:14').meta
   return Math.max(0, scoreValue(meta, 'promoted-max', scoreValue(meta, 'master-max', 1)))
 }
 
-/** spec/policy/unpack/resources.mu:242 */
 export function promotedNodeMax(work: Work_, clone: number): number {
   const meta = itemAt(work.resources, clone, '243:14').meta
   return Math.max(0, scoreValue(meta, 'promoted-node-max', scoreValue(meta, 'master-node-max', 1)))
@@ -460,13 +432,11 @@ export function promotedNodeMax(work: Work_, clone: number): number {
 
 /**
  * Whether the members of a group are colocated. They are colocated and ordered unless its deprecated options disable that.
- * (spec/policy/unpack/resources.mu:248)
  */
 export function colocated(work: Work_, group: number): boolean {
   return boolValue(itemAt(work.resources, group, '248:66').meta, 'collocated', true)
 }
 
-/** spec/policy/unpack/resources.mu:249 */
 export function ordered(work: Work_, r: number): boolean {
   return boolValue(
     itemAt(work.resources, r, '250:13').meta,
@@ -475,7 +445,6 @@ export function ordered(work: Work_, r: number): boolean {
   )
 }
 
-/** spec/policy/unpack/resources.mu:251 */
 export function interleaved(work: Work_, clone: number): boolean {
   return boolValue(itemAt(work.resources, clone, '251:68').meta, 'interleave', false)
 }

@@ -17,6 +17,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Report,
   type Reported,
@@ -116,10 +117,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 
 const file = 'spec/satellite/models/bench.mu'
 
-/**
- * The messages of satellite/satellite, and the signals of both ends, in short.
- * (spec/satellite/models/bench.mu:16)
- */
+/** The messages of satellite/satellite, and the signals of both ends, in short. */
 export type BenchEvent =
   | Rec & { readonly kind: 'Greets'; readonly epoch: Place }
   | Rec & {
@@ -171,19 +169,13 @@ export type BenchEvent =
   | Rec & { readonly kind: 'About'; readonly name: string; readonly node: NodeId }
   | Rec & { readonly kind: 'Signals'; readonly name: string }
 
-/** spec/satellite/models/bench.mu:42 */
 export type Transmit = Rec & { readonly kind: 'Transmit'; readonly event: BenchEvent }
 
-/** spec/satellite/models/bench.mu:43 */
 export type PeerReceived = Rec & { readonly kind: 'PeerReceived'; readonly event: BenchEvent }
 
-/** spec/satellite/models/bench.mu:44 */
 export type PeriodEnds = Rec & { readonly kind: 'PeriodEnds' }
 
-/**
- * Installs a ring at the parent, and completes the synchronisation of its services.
- * (spec/satellite/models/bench.mu:46)
- */
+/** Installs a ring at the parent, and completes the synchronisation of its services. */
 export type InstallRing = Rec & {
   readonly kind: 'InstallRing'
   readonly seq: number
@@ -191,7 +183,6 @@ export type InstallRing = Rec & {
   readonly quorate: boolean
 }
 
-/** spec/satellite/models/bench.mu:122 */
 export type Looped = Rec & { readonly kind: 'Looped'; readonly body: Payload }
 
 export const BenchEventShape: EnumShape = {
@@ -358,37 +349,32 @@ const Answers$ = maker<BenchEvent>('kind', 'moving', 'refusal')
 const About$ = maker<BenchEvent>('kind', 'name', 'node')
 const Signals$ = maker<BenchEvent>('kind', 'name')
 
-/** spec/satellite/models/bench.mu:48 */
 export function ringId(seq: number): Ring {
   return Ring$({ rep: 1, seq })
 }
 
-/** spec/satellite/models/bench.mu:49 */
 export function pos(seq: number, index: number): Place {
   return Place$({ ring: ringId(seq), index, part: null })
 }
 
-/** The id of a message from a satellite that the first claim has adopted. (spec/satellite/models/bench.mu:51) */
+/** The id of a message from a satellite that the first claim has adopted. */
 export function messageNumber(number2: number): Stamp {
   return Stamp$({ born: pos(1, 2), number: number2 })
 }
 
-/** spec/satellite/models/bench.mu:52 */
 export function anyParent(satellites: List<NodeId>): SortedMap<NodeId, List<NodeId>> {
   return mapOf<NodeId, List<NodeId>>(satellites.items.map(s => [s, List.of<NodeId>()] as const))
 }
 
-/** spec/satellite/models/bench.mu:53 */
 export function inGroup(group: string): SortedSet<GroupPid> {
   return setOf<GroupPid>([GroupPid$({ group, pid: 1 })])
 }
 
-/** spec/satellite/models/bench.mu:54 */
 export function bytesTo(group: string, bytes: number): Payload {
   return GroupMcast$({ kind: 'GroupMcast', group, pid: 1, body: '', size: bytes })
 }
 
-/** The report of parent 2 when it has just started. (spec/satellite/models/bench.mu:57) */
+/** The report of parent 2 when it has just started. */
 export function newcomer(): Stance {
   return Stance$({
     quorate: true,
@@ -402,7 +388,6 @@ export function newcomer(): Stance {
   })
 }
 
-/** spec/satellite/models/bench.mu:69 */
 export function legacy(seq: number, at2: Place, quorate: boolean): Word {
   return Standing$({
     kind: 'Standing',
@@ -461,12 +446,10 @@ function reactOfBenchPeer(name: string): Reaction<BenchPeerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/bench.mu:80 */
 function onTransmit(x: BenchPeerWork, { event }: Transmit): void {
   transmit(x, event)
 }
 
-/** spec/satellite/models/bench.mu:98 */
 function onHello(x: BenchPeerWork, { bond: epoch }: Hello): void {
   const { config, self, state } = x
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Greets$({ kind: 'Greets', epoch }) }))
@@ -476,7 +459,6 @@ function onHello(x: BenchPeerWork, { bond: epoch }: Hello): void {
   transmit(x, Welcomes$({ kind: 'Welcomes', epoch, incarnation: 1, last: null, processes: emptySet<GroupPid>() }))
 }
 
-/** spec/satellite/models/bench.mu:105 */
 function onDown(x: BenchPeerWork, m: Down): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
@@ -484,7 +466,6 @@ function onDown(x: BenchPeerWork, m: Down): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:106 */
 function onRelayed(x: BenchPeerWork, m: Relayed): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
@@ -492,7 +473,6 @@ function onRelayed(x: BenchPeerWork, m: Relayed): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:107 */
 function onRoster(x: BenchPeerWork, m: Roster): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
@@ -506,17 +486,14 @@ function onRoster(x: BenchPeerWork, m: Roster): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:110 */
 function onMark(x: BenchPeerWork, { place: sequence }: Mark): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Marks$({ kind: 'Marks', sequence }) }))
 }
 
-/** spec/satellite/models/bench.mu:111 */
 function onRelease(x: BenchPeerWork): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Releases$({ kind: 'Releases' }) }))
 }
 
-/** spec/satellite/models/bench.mu:112 */
 function onOwes(x: BenchPeerWork, { debt: outbox }: Owes): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
@@ -524,7 +501,6 @@ function onOwes(x: BenchPeerWork, { debt: outbox }: Owes): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:115 */
 function onWelcome(x: BenchPeerWork, m: Welcome): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
@@ -532,7 +508,6 @@ function onWelcome(x: BenchPeerWork, m: Welcome): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:116 */
 function onUp(x: BenchPeerWork, { saying: numbered }: Up): void {
   x.emit(PeerReceived$({
     kind: 'PeerReceived',
@@ -540,22 +515,18 @@ function onUp(x: BenchPeerWork, { saying: numbered }: Up): void {
   }))
 }
 
-/** spec/satellite/models/bench.mu:117 */
 function onTaken(x: BenchPeerWork, { bond: epoch }: Taken): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Refuses$({ kind: 'Refuses', epoch }) }))
 }
 
-/** spec/satellite/models/bench.mu:118 */
 function onAhead(x: BenchPeerWork, { bond: epoch, reached }: Ahead): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: IsAhead$({ kind: 'IsAhead', epoch, reached }) }))
 }
 
-/** spec/satellite/models/bench.mu:119 */
 function onLeaving(x: BenchPeerWork): void {
   x.emit(PeerReceived$({ kind: 'PeerReceived', event: Departs$({ kind: 'Departs' }) }))
 }
 
-/** spec/satellite/models/bench.mu:81 */
 function transmit(x: BenchPeerWork, event: BenchEvent): void {
   const { self } = x
   if (event.kind === 'Greets') {
@@ -632,7 +603,6 @@ const rulesOfBenchPeer: Rules<BenchPeerConfig, BenchPeerState> = {
   draft: (before, write) => produce<BenchPeerState, Open<BenchPeerState>>(before, write),
 }
 
-/** spec/satellite/models/bench.mu:72 */
 export const BenchPeer: Machine<BenchPeerConfig, BenchPeerState, {
   hears: Transmit,
   emits: PeerReceived,
@@ -641,7 +611,7 @@ export const BenchPeer: Machine<BenchPeerConfig, BenchPeerState, {
   kind: 'machine',
   name: 'BenchPeer',
   module: 'satellite/models/bench',
-  hash: 'ae939a398730ed9a998835e5be2336d635d363ca3b145188f7c4df9cf6c80378',
+  hash: $hashes['satellite/models/bench.BenchPeer'],
   config: settingsOfBenchPeer.fields,
   phases: [],
   state: rulesOfBenchPeer.state,
@@ -718,30 +688,25 @@ function reactOfBenchRing(name: string): Reaction<BenchRingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/bench.mu:126 */
 function onStart(x: BenchRingWork): void {
   const { self } = x
   install(x, 1, setOf<NodeId>([self]), true)
 }
 
-/** spec/satellite/models/bench.mu:127 */
 function onInstallRing(x: BenchRingWork, { seq, members, quorate }: InstallRing): void {
   install(x, seq, members, quorate)
 }
 
-/** spec/satellite/models/bench.mu:134 */
 function onMulticast(x: BenchRingWork, { payload }: Multicast): void {
   const { self } = x
   x.send(Looped$({ kind: 'Looped', body: payload }), self)
 }
 
-/** spec/satellite/models/bench.mu:135 */
 function onLooped(x: BenchRingWork, { body: body2 }: Looped): void {
   const { self } = x
   x.emit(Deliver$({ kind: 'Deliver', payload: body2, from: self }))
 }
 
-/** spec/satellite/models/bench.mu:128 */
 function install(x: BenchRingWork, seq: number, members: SortedSet<NodeId>, quorate: boolean): void {
   const { self } = x
   x.emit(Transitional$({ kind: 'Transitional', ring: ringId(seq), members: setOf<NodeId>([self]) }))
@@ -767,7 +732,6 @@ const rulesOfBenchRing: Rules<BenchRingConfig, BenchRingState> = {
 
 /**
  * The ring below the parent. It begins with the parent alone and quorate, and delivers the parent's own multicasts to it.
- * (spec/satellite/models/bench.mu:125)
  */
 export const BenchRing: Machine<BenchRingConfig, BenchRingState, {
   hears: InstallRing | Multicast,
@@ -777,7 +741,7 @@ export const BenchRing: Machine<BenchRingConfig, BenchRingState, {
   kind: 'machine',
   name: 'BenchRing',
   module: 'satellite/models/bench',
-  hash: '8ba489cd71fbe2ca6523ea3b5b7a5b9bbe87d87db0f6dda1b5066f3ffcd4cfda',
+  hash: $hashes['satellite/models/bench.BenchRing'],
   config: settingsOfBenchRing.fields,
   phases: [],
   state: rulesOfBenchRing.state,
@@ -828,12 +792,10 @@ function reactOfBenchClock(name: string): Reaction<BenchClockWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/bench.mu:140 */
 function onStartOfBenchClock(x: BenchClockWork): void {
   x.arm(period, 99)
 }
 
-/** spec/satellite/models/bench.mu:141 */
 function onPeriod(x: BenchClockWork): void {
   x.emit(PeriodEnds$({ kind: 'PeriodEnds' }))
   x.arm(period, 100)
@@ -854,7 +816,6 @@ const rulesOfBenchClock: Rules<BenchClockConfig, BenchClockState> = {
   draft: (before, write) => produce<BenchClockState, Open<BenchClockState>>(before, write),
 }
 
-/** spec/satellite/models/bench.mu:138 */
 export const BenchClock: Machine<BenchClockConfig, BenchClockState, {
   hears: never,
   emits: PeriodEnds,
@@ -863,7 +824,7 @@ export const BenchClock: Machine<BenchClockConfig, BenchClockState, {
   kind: 'machine',
   name: 'BenchClock',
   module: 'satellite/models/bench',
-  hash: '865dc9e67987e36907fbb6e8c14034ba4cf8fe29a91e1cbd3d587633a92ee984',
+  hash: $hashes['satellite/models/bench.BenchClock'],
   config: settingsOfBenchClock.fields,
   phases: [],
   state: rulesOfBenchClock.state,
@@ -943,19 +904,16 @@ function reactOfTranscript(name: string): Reaction<TranscriptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/bench.mu:156 */
 function onPeriodEnds(x: TranscriptWork, node: NodeId): void {
   const { state } = x
   state.recent = x.wrote(2, state.current)
   state.current = x.wrote(3, emptyMap<NodeId, List<BenchEvent>>())
 }
 
-/** spec/satellite/models/bench.mu:160 */
 function onPeerReceived(x: TranscriptWork, { event }: PeerReceived, node: NodeId): void {
   note(x, node, event)
 }
 
-/** spec/satellite/models/bench.mu:161 */
 function onTell(x: TranscriptWork, { word: content }: Tell, node: NodeId): void {
   if (content.kind === 'Brings') {
     const { round: round2 } = content
@@ -971,120 +929,96 @@ function onTell(x: TranscriptWork, { word: content }: Tell, node: NodeId): void 
   }
 }
 
-/** spec/satellite/models/bench.mu:169 */
 function onDeliver(x: TranscriptWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   if (x.asked(4, !(payload.kind === 'GroupMcast' && payload.group === 'muster-satellites'))) {
     note(x, node, Delivers$({ kind: 'Delivers', payload, sender: from2 }))
   }
 }
 
-/** spec/satellite/models/bench.mu:174 */
 function onSatellitesSteered(x: TranscriptWork, { moving, refusal }: SatellitesSteered, node: NodeId): void {
   note(x, node, Answers$({ kind: 'Answers', moving, refusal: refusal ?? '' }))
 }
 
-/** spec/satellite/models/bench.mu:175 */
 function onAdopted(x: TranscriptWork, { satellite }: Adopted, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'adopted', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:176 */
 function onOrphaned(x: TranscriptWork, { satellite }: Orphaned, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'orphaned', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:177 */
 function onSatelliteLost(x: TranscriptWork, { satellite }: SatelliteLost, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'lost', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:178 */
 function onSatelliteLeft(x: TranscriptWork, { satellite }: SatelliteLeft, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'left', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:179 */
 function onLinked(x: TranscriptWork, { satellite }: Linked, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'linked', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:180 */
 function onUnlinked(x: TranscriptWork, { satellite }: Unlinked, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'unlinked', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:181 */
 function onSatelliteIdTaken(x: TranscriptWork, { satellite }: SatelliteIdTaken, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'id taken', node: satellite }))
 }
 
-/** spec/satellite/models/bench.mu:182 */
 function onOlderParent(x: TranscriptWork, { node: older }: OlderParent, node: NodeId): void {
   note(x, node, About$({ kind: 'About', name: 'older', node: older }))
 }
 
-/** spec/satellite/models/bench.mu:183 */
 function onAttached(x: TranscriptWork, { parent }: Attached, node: NodeId): void {
   const { state } = x
   state.isSatellite = x.wrote(5, true)
   note(x, node, About$({ kind: 'About', name: 'attached', node: parent }))
 }
 
-/** spec/satellite/models/bench.mu:187 */
 function onDetached(x: TranscriptWork, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: 'detached' }))
 }
 
-/** spec/satellite/models/bench.mu:188 */
 function onQuorumForwarded(x: TranscriptWork, { verdict }: QuorumForwarded, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: verdict.quorate ? 'quorate' : 'inquorate' }))
 }
 
-/** spec/satellite/models/bench.mu:191 */
 function onReached(x: TranscriptWork, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: 'reached' }))
 }
 
-/** spec/satellite/models/bench.mu:192 */
 function onMissed(x: TranscriptWork, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: 'missed' }))
 }
 
-/** spec/satellite/models/bench.mu:193 */
 function onParentLeft(x: TranscriptWork, node: NodeId): void {
   note(x, node, Signals$({ kind: 'Signals', name: 'left' }))
 }
 
-/** spec/satellite/models/bench.mu:198 */
 function onTransitional(x: TranscriptWork, node: NodeId): void {
   presents(x, node, 'transitional')
 }
 
-/** spec/satellite/models/bench.mu:199 */
 function onRegular(x: TranscriptWork, node: NodeId): void {
   presents(x, node, 'regular')
 }
 
-/** spec/satellite/models/bench.mu:200 */
 function onActivate(x: TranscriptWork, { service }: Activate, node: NodeId): void {
   presents(x, node, service === 2 ? 'groups' : 'other')
 }
 
-/** spec/satellite/models/bench.mu:201 */
 function onSyncDone(x: TranscriptWork, node: NodeId): void {
   presents(x, node, 'synchronised')
 }
 
-/** spec/satellite/models/bench.mu:153 */
 function note(x: TranscriptWork, node: NodeId, event: BenchEvent): void {
   const { state } = x
   state.current = x.wrote(0, put(state.current, node, append(get(state.current, node) ?? List.of<BenchEvent>(), event)))
 }
 
-/**
- * These signals present a snapshot to a satellite's CPG service. At a parent they are inputs.
- * (spec/satellite/models/bench.mu:195)
- */
+/** These signals present a snapshot to a satellite's CPG service. At a parent they are inputs. */
 function presents(x: TranscriptWork, node: NodeId, name2: string): void {
   const { state } = x
   if (x.asked(1, state.isSatellite)) {
@@ -1126,12 +1060,11 @@ const rulesOfTranscript: Rules<TranscriptConfig, TranscriptState> = {
   draft: (before, write) => produce<TranscriptState, Open<TranscriptState>>(before, write),
 }
 
-/** spec/satellite/models/bench.mu:147 */
 export const Transcript: Machine<TranscriptConfig, TranscriptState> = {
   kind: 'monitor',
   name: 'Transcript',
   module: 'satellite/models/bench',
-  hash: '9e8c127005ea7e5e2d8af486620312c00ee45d7e864658de329dd3b98408da7b',
+  hash: $hashes['satellite/models/bench.Transcript'],
   config: settingsOfTranscript.fields,
   phases: [],
   state: rulesOfTranscript.state,

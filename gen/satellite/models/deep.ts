@@ -9,7 +9,6 @@ const MoveSatellite$ = maker<Steering>('kind', 'satellite', 'parent')
 const DrainParent$ = maker<Steering>('kind', 'parent')
 const Rebalance$ = maker<Steering>('kind')
 
-/** spec/satellite/models/deep.mu:6 */
 export function commands(): SortedSet<Steering> {
   return setOf<Steering>(
     [

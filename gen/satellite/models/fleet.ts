@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Detached,
   DetachedShape,
@@ -44,22 +45,15 @@ import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payloa
 const file = 'spec/satellite/models/fleet.mu'
 const { int } = partialOps(file)
 
-/**
- * Inputs from the environment: operator commands, a reload, and messages from a peer without a session.
- * (spec/satellite/models/fleet.mu:13)
- */
+/** Inputs from the environment: operator commands, a reload, and messages from a peer without a session. */
 export type AskMove = Rec & { readonly kind: 'AskMove'; readonly parent: NodeId }
 
-/** spec/satellite/models/fleet.mu:14 */
 export type AskDrain = Rec & { readonly kind: 'AskDrain' }
 
-/** spec/satellite/models/fleet.mu:15 */
 export type AskRebalance = Rec & { readonly kind: 'AskRebalance' }
 
-/** spec/satellite/models/fleet.mu:16 */
 export type AskReload = Rec & { readonly kind: 'AskReload'; readonly listed: boolean }
 
-/** spec/satellite/models/fleet.mu:17 */
 export type Intrude = Rec & { readonly kind: 'Intrude' }
 
 export const AskMoveShape: RecordShape = {
@@ -129,7 +123,6 @@ function reactOfSatelliteOperator(name: string): Reaction<SatelliteOperatorWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:20 */
 function onAskMove(x: SatelliteOperatorWork, { parent }: AskMove): void {
   x.emit(SteerSatellites$({
     kind: 'SteerSatellites',
@@ -138,7 +131,6 @@ function onAskMove(x: SatelliteOperatorWork, { parent }: AskMove): void {
   }))
 }
 
-/** spec/satellite/models/fleet.mu:23 */
 function onAskDrain(x: SatelliteOperatorWork): void {
   const { self } = x
   x.emit(SteerSatellites$({
@@ -148,12 +140,10 @@ function onAskDrain(x: SatelliteOperatorWork): void {
   }))
 }
 
-/** spec/satellite/models/fleet.mu:24 */
 function onAskRebalance(x: SatelliteOperatorWork): void {
   x.emit(SteerSatellites$({ kind: 'SteerSatellites', request: 3, steering: Rebalance$({ kind: 'Rebalance' }) }))
 }
 
-/** spec/satellite/models/fleet.mu:25 */
 function onAskReload(x: SatelliteOperatorWork, { listed }: AskReload): void {
   x.emit(SatellitesReloaded$({
     kind: 'SatellitesReloaded',
@@ -176,7 +166,6 @@ const rulesOfSatelliteOperator: Rules<SatelliteOperatorConfig, SatelliteOperator
   draft: (before, write) => produce<SatelliteOperatorState, Open<SatelliteOperatorState>>(before, write),
 }
 
-/** spec/satellite/models/fleet.mu:19 */
 export const SatelliteOperator: Machine<SatelliteOperatorConfig, SatelliteOperatorState, {
   hears: AskMove | AskDrain | AskRebalance | AskReload,
   emits: SteerSatellites | SatellitesReloaded,
@@ -185,7 +174,7 @@ export const SatelliteOperator: Machine<SatelliteOperatorConfig, SatelliteOperat
   kind: 'machine',
   name: 'SatelliteOperator',
   module: 'satellite/models/fleet',
-  hash: '61a48b5b964b7955317332b6502b94a61375480aeaca40f8a51044485dee5501',
+  hash: $hashes['satellite/models/fleet.SatelliteOperator'],
   config: settingsOfSatelliteOperator.fields,
   phases: [],
   state: rulesOfSatelliteOperator.state,
@@ -233,7 +222,6 @@ function reactOfSatelliteMember(name: string): Reaction<SatelliteMemberWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:30 */
 function onStart(x: SatelliteMemberWork): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: ProcJoin$({ kind: 'ProcJoin', group: 'g', pid: 1 }) }))
 }
@@ -253,7 +241,7 @@ const rulesOfSatelliteMember: Rules<SatelliteMemberConfig, SatelliteMemberState>
   draft: (before, write) => produce<SatelliteMemberState, Open<SatelliteMemberState>>(before, write),
 }
 
-/** A process that is in a group from the start. (spec/satellite/models/fleet.mu:29) */
+/** A process that is in a group from the start. */
 export const SatelliteMember: Machine<SatelliteMemberConfig, SatelliteMemberState, {
   hears: never,
   emits: Multicast,
@@ -262,7 +250,7 @@ export const SatelliteMember: Machine<SatelliteMemberConfig, SatelliteMemberStat
   kind: 'machine',
   name: 'SatelliteMember',
   module: 'satellite/models/fleet',
-  hash: 'ae5909cc82a4680f8558507541e40a51939f4be709bdf4cf3331834102965e78',
+  hash: $hashes['satellite/models/fleet.SatelliteMember'],
   config: settingsOfSatelliteMember.fields,
   phases: [],
   state: rulesOfSatelliteMember.state,
@@ -311,7 +299,6 @@ function reactOfSatelliteStranger(name: string): Reaction<SatelliteStrangerWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:35 */
 function onIntrude(x: SatelliteStrangerWork): void {
   x.send(Up$({ kind: 'Up', saying: Saying$({ number: 2, payload: Note$({ kind: 'Note', id: 9 }) }) }), 1)
   x.send(Release$({ kind: 'Release' }), 3)
@@ -332,7 +319,7 @@ const rulesOfSatelliteStranger: Rules<SatelliteStrangerConfig, SatelliteStranger
   draft: (before, write) => produce<SatelliteStrangerState, Open<SatelliteStrangerState>>(before, write),
 }
 
-/** A peer that sends messages without having a session. (spec/satellite/models/fleet.mu:34) */
+/** A peer that sends messages without having a session. */
 export const SatelliteStranger: Machine<SatelliteStrangerConfig, SatelliteStrangerState, {
   hears: Intrude,
   emits: never,
@@ -341,7 +328,7 @@ export const SatelliteStranger: Machine<SatelliteStrangerConfig, SatelliteStrang
   kind: 'machine',
   name: 'SatelliteStranger',
   module: 'satellite/models/fleet',
-  hash: 'c0e96279562c8d5ed9f16110fdfee37855ce86855cdd7119f4a676fb93176784',
+  hash: $hashes['satellite/models/fleet.SatelliteStranger'],
   config: settingsOfSatelliteStranger.fields,
   phases: [],
   state: rulesOfSatelliteStranger.state,
@@ -406,7 +393,6 @@ function reactOfPresence(name: string): Reaction<PresenceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:54 */
 function onDeliver(x: PresenceWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   const before2 = get(state.members, node) ?? emptySet<NodeId>()
@@ -424,19 +410,16 @@ function onDeliver(x: PresenceWork, { payload, from: from2 }: Deliver, node: Nod
   }
 }
 
-/** spec/satellite/models/fleet.mu:70 */
 function onDetached(x: PresenceWork, node: NodeId): void {
   const { state } = x
   state.detached = x.wrote(6, union(state.detached, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/fleet.mu:71 */
 function onParentLeft(x: PresenceWork, node: NodeId): void {
   const { state } = x
   state.stopped = x.wrote(7, union(state.stopped, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/fleet.mu:72 */
 function onCrash(x: PresenceWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(8, dropKeys(state.members, setOf<NodeId>([node])))
@@ -476,15 +459,12 @@ const rulesOfPresence: Rules<PresenceConfig, PresenceState> = {
   draft: (before, write) => produce<PresenceState, Open<PresenceState>>(before, write),
 }
 
-/**
- * Records the satellites that each node regards as group members, and checks that joins and leaves alternate.
- * (spec/satellite/models/fleet.mu:46)
- */
+/** Records the satellites that each node regards as group members, and checks that joins and leaves alternate. */
 export const Presence: Machine<PresenceConfig, PresenceState> = {
   kind: 'monitor',
   name: 'Presence',
   module: 'satellite/models/fleet',
-  hash: '42a4ad9cc9fa61be1175b69e53ba2fc331d4ccba99818d6d13cf0fc407e7b8ee',
+  hash: $hashes['satellite/models/fleet.Presence'],
   config: settingsOfPresence.fields,
   phases: [],
   state: rulesOfPresence.state,
@@ -537,7 +517,6 @@ function reactOfUnskipped(name: string): Reaction<UnskippedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/fleet.mu:81 */
 function onDeliverOfUnskipped(x: UnskippedWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   // the delivery is not from the satellite, or not at a parent
@@ -575,15 +554,12 @@ const rulesOfUnskipped: Rules<UnskippedConfig, UnskippedState> = {
   draft: (before, write) => produce<UnskippedState, Open<UnskippedState>>(before, write),
 }
 
-/**
- * The groups on a parent miss a satellite's message only if they have seen the satellite leave.
- * (spec/satellite/models/fleet.mu:76)
- */
+/** The groups on a parent miss a satellite's message only if they have seen the satellite leave. */
 export const Unskipped: Machine<UnskippedConfig, UnskippedState> = {
   kind: 'monitor',
   name: 'Unskipped',
   module: 'satellite/models/fleet',
-  hash: '405bda8b1a554a5c397752c97cd43e2bdfbd0a798e858c312ff293718b1e206b',
+  hash: $hashes['satellite/models/fleet.Unskipped'],
   config: settingsOfUnskipped.fields,
   phases: [],
   state: rulesOfUnskipped.state,

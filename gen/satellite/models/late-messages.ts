@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Hello,
   HelloShape,
@@ -38,10 +39,7 @@ import {
 const file = 'spec/satellite/models/late-messages.mu'
 const { $oneOf } = partialOps(file)
 
-/**
- * The `Hello` of any earlier session of this parent arrives, even of an earlier daemon.
- * (spec/satellite/models/late-messages.mu:13)
- */
+/** The `Hello` of any earlier session of this parent arrives, even of an earlier daemon. */
 export type RepeatHello = Rec & { readonly kind: 'RepeatHello'; readonly satellite: NodeId }
 
 export const RepeatHelloShape: RecordShape = {
@@ -92,13 +90,11 @@ function react(name: string): Reaction<OldSessionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/late-messages.mu:22 */
 function onWelcome(x: OldSessionsWork, { bond: epoch }: Welcome): void {
   const { state } = x
   state.epochs = x.wrote(0, union(state.epochs, setOf<Place>([epoch])))
 }
 
-/** spec/satellite/models/late-messages.mu:23 */
 function onRepeatHello(x: OldSessionsWork, { satellite }: RepeatHello): void {
   const { state } = x
   if (!x.asked(1, size(state.epochs) !== 0)) return x.refuse(1) // this parent has had no session
@@ -131,7 +127,6 @@ const rules: Rules<OldSessionsConfig, OldSessionsState> = {
   draft: (before, write) => produce<OldSessionsState, Open<OldSessionsState>>(before, write),
 }
 
-/** spec/satellite/models/late-messages.mu:15 */
 export const OldSessions: Machine<OldSessionsConfig, OldSessionsState, {
   hears: RepeatHello,
   emits: never,
@@ -140,7 +135,7 @@ export const OldSessions: Machine<OldSessionsConfig, OldSessionsState, {
   kind: 'machine',
   name: 'OldSessions',
   module: 'satellite/models/late-messages',
-  hash: '07da84753fed4007f705a471dfdae829ae91ca93e7681b8d567839e4a54fdd63',
+  hash: $hashes['satellite/models/late-messages.OldSessions'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Tell, TellShape, type Word } from '../../satellite/messages.ts'
 import { newcomer, ringId } from '../../satellite/models/bench.ts'
 
@@ -25,7 +26,6 @@ const file = 'spec/satellite/models/lone-parent.mu'
 
 const Brings$ = maker<Word>('kind', 'ring', 'round', 'stance')
 
-/** spec/satellite/models/lone-parent.mu:26 */
 export function staleReports(): SortedSet<Word> {
   return setOf<Word>(
     [
@@ -67,7 +67,6 @@ function react(name: string): Reaction<UsefulRetriesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/lone-parent.mu:9 */
 function onTell(x: UsefulRetriesWork, { word: content }: Tell, node: NodeId): void {
   if (content.kind === 'Retry') {
     const { satellites } = content
@@ -92,15 +91,12 @@ const rules: Rules<UsefulRetriesConfig, UsefulRetriesState> = {
   draft: (before, write) => produce<UsefulRetriesState, Open<UsefulRetriesState>>(before, write),
 }
 
-/**
- * While satellites are absent, no period of the retry timer is wasted.
- * (spec/satellite/models/lone-parent.mu:8)
- */
+/** While satellites are absent, no period of the retry timer is wasted. */
 export const UsefulRetries: Machine<UsefulRetriesConfig, UsefulRetriesState> = {
   kind: 'monitor',
   name: 'UsefulRetries',
   module: 'satellite/models/lone-parent',
-  hash: '8e7206d7a0302eb2a78a80cad0c4ae67929f10417f12a8e49dcb720187302bd5',
+  hash: $hashes['satellite/models/lone-parent.UsefulRetries'],
   config: settings.fields,
   phases: [],
   state: rules.state,

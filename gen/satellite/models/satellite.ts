@@ -37,6 +37,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Tell, TellShape, type Told, ToldShape, type Word, WordShape } from '../../satellite/messages.ts'
 import {
   type Attached,
@@ -81,27 +82,21 @@ import { type QuorumChanged, QuorumChangedShape, type RingQuorum, RingQuorumShap
 const file = 'spec/satellite/models/satellite.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/**
- * The content of a multicast: a message between parents, or a payload from a process on a parent.
- * (spec/satellite/models/satellite.mu:12)
- */
+/** The content of a multicast: a message between parents, or a payload from a process on a parent. */
 export type Load =
   | Rec & { readonly kind: 'Words'; readonly word: Word }
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
 
-/** To the sequencer: a multicast on this ring. (spec/satellite/models/satellite.mu:14) */
+/** To the sequencer: a multicast on this ring. */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly load: Load }
 
-/** From the sequencer: a delivery. (spec/satellite/models/satellite.mu:16) */
+/** From the sequencer: a delivery. */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly load: Load; readonly from: NodeId }
 
-/** To the sequencer: the parent has restarted. (spec/satellite/models/satellite.mu:18) */
+/** To the sequencer: the parent has restarted. */
 export type Rejoin = Rec & { readonly kind: 'Rejoin' }
 
-/**
- * From the sequencer: a new ring. `along` is the receiver's transitional configuration.
- * (spec/satellite/models/satellite.mu:20)
- */
+/** From the sequencer: a new ring. `along` is the receiver's transitional configuration. */
 export type Formed = Rec & {
   readonly kind: 'Formed'
   readonly ring: Ring
@@ -109,25 +104,19 @@ export type Formed = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/**
- * A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed.
- * (spec/satellite/models/satellite.mu:23)
- */
+/** A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed. */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** A process on the node multicasts a `Note`. (spec/satellite/models/satellite.mu:25) */
+/** A process on the node multicasts a `Note`. */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** The partitions merge into one ring. (spec/satellite/models/satellite.mu:27) */
+/** The partitions merge into one ring. */
 export type Reunite = Rec & { readonly kind: 'Reunite' }
 
-/**
- * The last fragment of a message arrives, and only this node has the earlier fragments and delivers it.
- * (spec/satellite/models/satellite.mu:87)
- */
+/** The last fragment of a message arrives, and only this node has the earlier fragments and delivers it. */
 export type Straggle = Rec & { readonly kind: 'Straggle' }
 
-/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:160) */
+/** Identifies a note by its sender and number. */
 export type Remark = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
@@ -205,7 +194,6 @@ const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/satellite/models/satellite.mu:192 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq ||
@@ -215,14 +203,12 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
- * (spec/satellite/models/satellite.mu:237)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/satellite/models/satellite.mu:249 */
 export function sentBy(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -276,13 +262,11 @@ function reactOfOrder(name: string): Reaction<OrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:46 */
 function onStart(x: OrderWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/satellite/models/satellite.mu:47 */
 function onLost(x: OrderWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
@@ -298,7 +282,6 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:53 */
 function onPart(x: OrderWork, { alone }: Part): void {
   const { state } = x
   if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is no other parent
@@ -306,7 +289,6 @@ function onPart(x: OrderWork, { alone }: Part): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/satellite/models/satellite.mu:59 */
 function onReunite(x: OrderWork): void {
   const { state } = x
   // the parents are already on one ring
@@ -314,7 +296,6 @@ function onReunite(x: OrderWork): void {
   form(x, keysOf(state.rings))
 }
 
-/** spec/satellite/models/satellite.mu:64 */
 function onRejoin(x: OrderWork, peer: NodeId): void {
   const { config, state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([peer])))
@@ -324,7 +305,6 @@ function onRejoin(x: OrderWork, peer: NodeId): void {
   form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/models/satellite.mu:80 */
 function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   const { config, state } = x
   // the sender is no longer on that ring
@@ -340,7 +320,6 @@ function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   )
 }
 
-/** spec/satellite/models/satellite.mu:70 */
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
   state.highest = x.wrote(0, int(state.highest + 1, '71:16'))
@@ -394,7 +373,7 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
   draft: (before, write) => produce<OrderState, Open<OrderState>>(before, write),
 }
 
-/** The sequencer, which forms the rings and orders their messages. (spec/satellite/models/satellite.mu:30) */
+/** The sequencer, which forms the rings and orders their messages. */
 export const Order: Machine<OrderConfig, OrderState, {
   hears: Lost | Part | Reunite,
   emits: never,
@@ -403,7 +382,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'satellite/models/satellite',
-  hash: '11c99c3bed1632ff0980d4991ce36e8be3c8ad0412f639351e69b51dc26010c7',
+  hash: $hashes['satellite/models/satellite.Order'],
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -470,7 +449,6 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:106 */
 function onStartOfOrderPort(x: OrderPortWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
@@ -479,19 +457,16 @@ function onStartOfOrderPort(x: OrderPortWork): void {
   state.started = x.wrote(1, config.rejoins)
 }
 
-/** spec/satellite/models/satellite.mu:110 */
 function onTell(x: OrderPortWork, { word: content }: Tell): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word: content }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:113 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:114 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word: content } = load
@@ -502,7 +477,6 @@ function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:120 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   const { config, self, state } = x
   state.current = x.wrote(2, ring)
@@ -526,7 +500,6 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:136 */
 function onStraggle(x: OrderPortWork): void {
   const { self } = x
   x.emit(Straggling$({ kind: 'Straggling', now: true }))
@@ -569,10 +542,7 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
   draft: (before, write) => produce<OrderPortState, Open<OrderPortState>>(before, write),
 }
 
-/**
- * A parent's interface to the sequencer. It emits the signals of Totem and votequorum.
- * (spec/satellite/models/satellite.mu:90)
- */
+/** A parent's interface to the sequencer. It emits the signals of Totem and votequorum. */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   hears: Tell | Multicast | Straggle,
   emits: Told | Deliver | Transitional | Regular | QuorumChanged | SyncDone | Straggling,
@@ -581,7 +551,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'satellite/models/satellite',
-  hash: 'd642c0b01641ed199a6cb949a1e66da210be4f71389ec297a121564cc2d25c14',
+  hash: $hashes['satellite/models/satellite.OrderPort'],
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -633,7 +603,6 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:149 */
 function onSpeak(x: SatelliteTalkerWork): void {
   const { state } = x
   state.said = x.wrote(0, int(state.said + 1, '150:13'))
@@ -659,10 +628,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
   draft: (before, write) => produce<SatelliteTalkerState, Open<SatelliteTalkerState>>(before, write),
 }
 
-/**
- * A process that multicasts notes with increasing numbers, also across restarts.
- * (spec/satellite/models/satellite.mu:145)
- */
+/** A process that multicasts notes with increasing numbers, also across restarts. */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
   hears: Speak,
   emits: Multicast,
@@ -671,7 +637,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'satellite/models/satellite',
-  hash: 'eab90da93a52bd2b163ef2cdc264db8a5cdc79de823b9a59c5998794825e3268',
+  hash: $hashes['satellite/models/satellite.SatelliteTalker'],
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -729,27 +695,23 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:168 */
 function onAttached(x: BondsWork, { parent, bond: epoch }: Attached, node: NodeId): void {
   const { state } = x
   x.assert(0, 'later', comesLater(get(state.bonds, node), epoch))
   state.bonds = x.wrote(1, put(state.bonds, node, epoch))
 }
 
-/** spec/satellite/models/satellite.mu:172 */
 function onReached(x: BondsWork, { place: sequence }: Reached, node: NodeId): void {
   const { state } = x
   x.assert(2, 'onwards', comesLater(get(state.reached, node), sequence))
   state.reached = x.wrote(3, put(state.reached, node, sequence))
 }
 
-/** spec/satellite/models/satellite.mu:176 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:177 */
 function onUnrecorded(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(5, dropKeys(state.reached, setOf<NodeId>([node])))
@@ -782,13 +744,12 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 
 /**
  * A satellite's epochs increase, also across restarts. Within one incarnation, so do the sequence numbers of its deliveries.
- * (spec/satellite/models/satellite.mu:163)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'satellite/models/satellite',
-  hash: '7ecabed6db8af9a99a84b3f3bc7d9bee6f3055384f67d935dd04474282c73de6',
+  hash: $hashes['satellite/models/satellite.Bonds'],
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
@@ -842,7 +803,6 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:185 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -853,13 +813,11 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/satellite/models/satellite.mu:188 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:189 */
 function onUnrecordedOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(2, dropKeys(state.quorate, setOf<NodeId>([node])))
@@ -886,15 +844,12 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
   draft: (before, write) => produce<ForwardedState, Open<ForwardedState>>(before, write),
 }
 
-/**
- * Records the quorum state that each quorate satellite reports to its clients.
- * (spec/satellite/models/satellite.mu:181)
- */
+/** Records the quorum state that each quorate satellite reports to its clients. */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'satellite/models/satellite',
-  hash: 'afc587778227b0c314dce94fe6e4ef9c4b439afa3b508822cff8bd99d831b9df',
+  hash: $hashes['satellite/models/satellite.Forwarded'],
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
@@ -963,20 +918,17 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:211 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:212 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:216 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
@@ -985,7 +937,6 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:221 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
@@ -1044,15 +995,12 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
   draft: (before, write) => produce<BeyondState, Open<BeyondState>>(before, write),
 }
 
-/**
- * Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites.
- * (spec/satellite/models/satellite.mu:201)
- */
+/** Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites. */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'satellite/models/satellite',
-  hash: '52b4345cce7fc9262321d3bbaf71ec091c94469d25684a935831a12f0d3d3695',
+  hash: $hashes['satellite/models/satellite.Beyond'],
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -1101,7 +1049,6 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:246 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -1123,15 +1070,12 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
   draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
 }
 
-/**
- * No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough.
- * (spec/satellite/models/satellite.mu:245)
- */
+/** No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough. */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'satellite/models/satellite',
-  hash: 'c1b6268ba4f407c22c63d8c58eb8d0a4f45a162d25de5cb0c59124e5ef2430e5',
+  hash: $hashes['satellite/models/satellite.Whole'],
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

@@ -30,18 +30,14 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 const file = 'spec/ticket/members/lists.mu'
 const { min } = partialOps(file)
 
-/**
- * A `Joining` site votes, but may not own the ticket until all other sites know of it.
- * (spec/ticket/members/lists.mu:4)
- */
+/** A `Joining` site votes, but may not own the ticket until all other sites know of it. */
 export type SeatRole = 'Owning' | 'Joining' | 'Voting'
 
-/** spec/ticket/members/lists.mu:5 */
 export type Seat = Rec & { readonly address: string; readonly role: SeatRole }
 
 /**
  * What safety depends on in a member's booth.conf and options. `tickets` is a checksum of the tickets' names, and with `fractions`
- * the wire has milliseconds instead of seconds. (spec/ticket/members/lists.mu:10)
+ * the wire has milliseconds instead of seconds.
  */
 export type MemberSettings = Rec & {
   readonly members: SortedMap<NodeId, Seat>
@@ -53,13 +49,10 @@ export type MemberSettings = Rec & {
   readonly fractions: boolean
 }
 
-/**
- * A proposal for the next list. Ballots are ordered by number, and then by list.
- * (spec/ticket/members/lists.mu:21)
- */
+/** A proposal for the next list. Ballots are ordered by number, and then by list. */
 export type Ballot = Rec & { readonly number: number; readonly members: SortedMap<NodeId, Seat> }
 
-/** The list in force, and this member's part in the choice of the next. (spec/ticket/members/lists.mu:23) */
+/** The list in force, and this member's part in the choice of the next. */
 export type Agreement = Rec & {
   readonly version: number
   readonly members: SortedMap<NodeId, Seat>
@@ -69,7 +62,7 @@ export type Agreement = Rec & {
 
 /**
  * What a member says about itself. `stored`: its agreement would outlast it. `settled`: it has no lease from the majority of an earlier
- * list. `ownedTerm`: it has a lease in this term. (spec/ticket/members/lists.mu:33)
+ * list. `ownedTerm`: it has a lease in this term.
  */
 export type Statement = Rec & {
   readonly settings: MemberSettings
@@ -79,10 +72,7 @@ export type Statement = Rec & {
   readonly ownedTerm: number | null
 }
 
-/**
- * `AgreedMembers`: the two have stored lists of which neither follows from the other.
- * (spec/ticket/members/lists.mu:84)
- */
+/** `AgreedMembers`: the two have stored lists of which neither follows from the other. */
 export type Setting =
   | 'Members'
   | 'AgreedMembers'
@@ -96,7 +86,6 @@ export type Setting =
 /**
  * Why a reload is refused. `NewMajority`: the new members could elect an owner without ever hearing of the present one.
  * `SeveralAtOnce`: booth's protocol takes a file at once, so only a change of one member keeps the majorities overlapping.
- * (spec/ticket/members/lists.mu:109)
  */
 export type UnsafeStep =
   | Rec & { readonly kind: 'RetiresOwner'; readonly site: NodeId }
@@ -203,20 +192,15 @@ export const tentativeVersion: number = 1
 
 export const firstVersion: number = 2
 
-/** spec/ticket/members/lists.mu:35 */
 export function sitesOf(members: SortedMap<NodeId, Seat>): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(members).filter(([n, seat]) => seat.role !== 'Voting').map(([n, seat]) => n))
 }
 
-/** spec/ticket/members/lists.mu:36 */
 export function ownersOf(members: SortedMap<NodeId, Seat>): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(members).filter(([n, seat]) => seat.role === 'Owning').map(([n, seat]) => n))
 }
 
-/**
- * Only the members of a registry agree on a list, and only for tickets with a lease.
- * (spec/ticket/members/lists.mu:39)
- */
+/** Only the members of a registry agree on a list, and only for tickets with a lease. */
 export function agreesOnList(settings: MemberSettings): boolean {
   return settings.registry && !settings.manual
 }
@@ -224,7 +208,6 @@ export function agreesOnList(settings: MemberSettings): boolean {
 /**
  * The list after `current` on the way to `wanted`. It differs by at most one voter, so a majority of either meets every majority of
  * the other. Members are added first, since those that leave may be dead. All sites that leave lose the right to own at once.
- * (spec/ticket/members/lists.mu:43)
  */
 export function nextList(current: SortedMap<NodeId, Seat>, wanted: SortedMap<NodeId, Seat>): SortedMap<NodeId, Seat> {
   const added = take(toList(without(keysOf(wanted), keysOf(current))), 1)
@@ -238,7 +221,6 @@ export function nextList(current: SortedMap<NodeId, Seat>, wanted: SortedMap<Nod
   )
 }
 
-/** spec/ticket/members/lists.mu:55 */
 export function highest(ballots: List<Ballot | null>): Ballot | null {
   let present: SortedSet<Ballot> = emptySet<Ballot>()
   for (const ballot of ballots.items) {
@@ -252,7 +234,6 @@ export function highest(ballots: List<Ballot | null>): Ballot | null {
 /**
  * The members of this member's file that the next step waits for: each must have that file and the list in force, and no earlier lease.
  * The tickets must be the same too, because a new ticket begins with the list of the others.
- * (spec/ticket/members/lists.mu:65)
  */
 export function awaitedFor(own: Statement, statements: SortedMap<NodeId, Statement>): SortedSet<NodeId> {
   return without(
@@ -269,14 +250,12 @@ export function awaitedFor(own: Statement, statements: SortedMap<NodeId, Stateme
   )
 }
 
-/** spec/ticket/members/lists.mu:77 */
 export function hasSameList(a: Agreement, b: Agreement): boolean {
   return a.version === b.version && same(a.members, b.members)
 }
 
 /**
  * Whether a peer's list can be that of this member's registry, and does not come from the state folder of another one.
- * (spec/ticket/members/lists.mu:80)
  */
 export function isRelated(
   theirs: SortedMap<NodeId, Seat>,
@@ -288,7 +267,6 @@ export function isRelated(
     own.version < firstVersion && has(sitesOf(theirs), peer)
 }
 
-/** spec/ticket/members/lists.mu:86 */
 export function differences(own: Statement, theirs: Statement, peer: NodeId): SortedSet<Setting> {
   const a = own.settings
   const b = theirs.settings
@@ -313,7 +291,6 @@ export function differences(own: Statement, theirs: Statement, peer: NodeId): So
   )
 }
 
-/** spec/ticket/members/lists.mu:111 */
 export function whyUnsafe(
   own: Statement,
   wanted: SortedMap<NodeId, Seat>,
@@ -336,7 +313,6 @@ export function whyUnsafe(
 
 /**
  * A reload removes a ticket only if no site has it or will be elected for it. Otherwise its service would stop by the loss policy.
- * (spec/ticket/members/lists.mu:126)
  */
 export function mayRemoveTicket(owners: SortedSet<NodeId>, vacant: boolean, revoking: boolean): boolean {
   return size(owners) === 0 && !vacant && !revoking

@@ -8,19 +8,14 @@ import { type Statement, StatementShape } from '../../ticket/members/lists.ts'
 
 /**
  * A value that its sender has never used before: its incarnation, and how many sessions with the receiver it has begun.
- * (spec/ticket/members/messages.mu:6)
  */
 export type Challenge = Rec & { readonly incarnation: number; readonly count: number }
 
-/**
- * Asks for a statement. boothd and earlier releases read this as `AskStatus`, and are sent no statement.
- * (spec/ticket/members/messages.mu:9)
- */
+/** Asks for a statement. boothd and earlier releases read this as `AskStatus`, and are sent no statement. */
 export type AskStatement = Rec & { readonly kind: 'AskStatement' }
 
 /**
  * `echo` is the receiver's latest challenge, which proves that this was sent after that. With `asks`, the receiver answers.
- * (spec/ticket/members/messages.mu:11)
  */
 export type MemberStatement = Rec & {
   readonly kind: 'MemberStatement'

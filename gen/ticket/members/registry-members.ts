@@ -40,6 +40,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Agreement,
   AgreementShape,
@@ -271,7 +272,6 @@ function react(name: string): Reaction<RegistryMembersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/members/registry-members.mu:60 */
 function onMemberStarted(
   x: RegistryMembersWork,
   { settings: given2, incarnation, restored, wasInUse, sibling, isAdded }: MemberStarted,
@@ -295,7 +295,6 @@ function onMemberStarted(
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:74 */
 function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: SettingsReloaded): void {
   const { state } = x
   state.settings = x.wrote(48, given2)
@@ -303,14 +302,12 @@ function onSettingsReloaded(x: RegistryMembersWork, { settings: given2 }: Settin
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:79 */
 function onAgreementStored(x: RegistryMembersWork, { agreement: stored }: AgreementStored): void {
   const { state } = x
   state.inCluster = x.wrote(50, stored)
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:83 */
 function onStanding(x: RegistryMembersWork, { principal }: Standing): void {
   const { state } = x
   if (!x.asked(51, principal !== state.actsForSite)) return x.refuse(51) // nothing has changed
@@ -319,17 +316,13 @@ function onStanding(x: RegistryMembersWork, { principal }: Standing): void {
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:89 */
 function onElected(x: RegistryMembersWork): void {
   const { state } = x
   found(x, tentativeVersion, state.settings.members)
   review(x)
 }
 
-/**
- * The version skips one, which the absent members may have chosen.
- * (spec/ticket/members/registry-members.mu:95)
- */
+/** The version skips one, which the absent members may have chosen. */
 function onForceMembers(x: RegistryMembersWork): void {
   const { state } = x
   const missing = without(without(sitesOf(state.settings.members), sharingFile(x)), state.unversioned)
@@ -357,7 +350,6 @@ function onForceMembers(x: RegistryMembersWork): void {
   review(x)
 }
 
-/** spec/ticket/members/registry-members.mu:128 */
 function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
   const { state } = x
   learnList(x)
@@ -371,7 +363,7 @@ function onLeaseChecked(x: RegistryMembersWork, { facts }: LeaseChecked): void {
   x.emit(ElectorateChanged$({ kind: 'ElectorateChanged', electorate: electorateNow(x) }))
 }
 
-/** spec/ticket/members/sessions.mu:28 */
+/** spec/ticket/members/sessions.mu */
 function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(58, has(keysOf(state.contacts), peer))) return x.refuse(58) // the sender is no member
@@ -379,7 +371,7 @@ function onAskStatement(x: RegistryMembersWork, peer: NodeId): void {
   askPeer(x, peer)
 }
 
-/** spec/ticket/members/sessions.mu:34 */
+/** spec/ticket/members/sessions.mu */
 function onMemberStatement(
   x: RegistryMembersWork,
   { statement, challenge, echo, asks }: MemberStatement,
@@ -417,12 +409,12 @@ function onMemberStatement(
   review(x)
 }
 
-/** spec/ticket/members/sessions.mu:52 */
+/** spec/ticket/members/sessions.mu */
 function onMyIndex(x: RegistryMembersWork, { incarnation }: MyIndex, peer: NodeId): void {
   notice(x, peer, incarnation)
 }
 
-/** spec/ticket/members/sessions.mu:54 */
+/** spec/ticket/members/sessions.mu */
 function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: NodeId): void {
   const { state } = x
   if (!x.asked(72, has(keysOf(state.contacts), peer))) return x.refuse(72) // the sender is no member
@@ -433,7 +425,7 @@ function onHeartbeat(x: RegistryMembersWork, { incarnation }: Heartbeat, peer: N
   notice(x, peer, incarnation)
 }
 
-/** spec/ticket/members/sessions.mu:91 */
+/** spec/ticket/members/sessions.mu */
 function onRestate(x: RegistryMembersWork): void {
   const { state } = x
   state.polled = x.wrote(74, without(keysOf(state.contacts), state.unversioned))
@@ -441,7 +433,7 @@ function onRestate(x: RegistryMembersWork): void {
   review(x)
 }
 
-/** Stores a first list. (spec/ticket/members/registry-members.mu:112) */
+/** Stores a first list. */
 function found(x: RegistryMembersWork, version: number, members: SortedMap<NodeId, Seat>): void {
   const { state } = x
   // there is a list, or none is needed
@@ -449,17 +441,13 @@ function found(x: RegistryMembersWork, version: number, members: SortedMap<NodeI
   adopt(x, version, members)
 }
 
-/** spec/ticket/members/registry-members.mu:117 */
 function adopt(x: RegistryMembersWork, version: number, members: SortedMap<NodeId, Seat>): void {
   const { state } = x
   state.agreement = x.wrote(1, Agreement$({ version, members, promised: null, accepted: null }))
   state.mayPropose = x.wrote(2, true)
 }
 
-/**
- * Acts on all that is known. The state of the lease is read first, in the same step.
- * (spec/ticket/members/registry-members.mu:123)
- */
+/** Acts on all that is known. The state of the lease is read first, in the same step. */
 function review(x: RegistryMembersWork): void {
   const { state } = x
   if (!x.asked(3, isStarted(x))) return // the host has not given the settings yet
@@ -470,10 +458,7 @@ function review(x: RegistryMembersWork): void {
   }
 }
 
-/**
- * Two lists have the same version only if they were founded apart. The operator then chooses one, by the file.
- * (spec/ticket/members/registry-members.mu:138)
- */
+/** Two lists have the same version only if they were founded apart. The operator then chooses one, by the file. */
 function learnList(x: RegistryMembersWork): void {
   const { state } = x
   for (const [peer, it] of pairs(state.statements)) {
@@ -493,7 +478,6 @@ function learnList(x: RegistryMembersWork): void {
   }
 }
 
-/** spec/ticket/members/registry-members.mu:152 */
 function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { self, state } = x
   const addresses = mapValues(merge(inForce(x).members, state.settings.members), seat => seat.address)
@@ -518,7 +502,7 @@ function publish(x: RegistryMembersWork, facts: LeaseFacts): void {
 
 /**
  * Compares the sender of a message of the ticket protocol with what is known about it.
- * (spec/ticket/members/sessions.mu:65)
+ * (spec/ticket/members/sessions.mu)
  */
 function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void {
   const { state } = x
@@ -561,14 +545,14 @@ function notice(x: RegistryMembersWork, peer: NodeId, incarnation: number): void
   }
 }
 
-/** spec/ticket/members/sessions.mu:86 */
+/** spec/ticket/members/sessions.mu */
 function askPeer(x: RegistryMembersWork, peer: NodeId): void {
   const { state } = x
   state.polled = x.wrote(19, union(state.polled, setOf<NodeId>([peer])))
   review(x)
 }
 
-/** spec/ticket/members/sessions.mu:97 */
+/** spec/ticket/members/sessions.mu */
 function scheduleRepeat(x: RegistryMembersWork, busy: boolean): void {
   const { config, state } = x
   if (x.asked(20, busy && !state.isBusy || !has(state.armed, restate))) {
@@ -577,7 +561,7 @@ function scheduleRepeat(x: RegistryMembersWork, busy: boolean): void {
   state.isBusy = x.wrote(21, busy)
 }
 
-/** spec/ticket/members/sessions.mu:104 */
+/** spec/ticket/members/sessions.mu */
 function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<NodeId>): void {
   const { self, state } = x
   const asked = without(union(state.polled, added), setOf<NodeId>([self]))
@@ -606,7 +590,7 @@ function sendStatement(x: RegistryMembersWork, own: Statement, added: SortedSet<
   }
 }
 
-/** spec/ticket/members/sessions.mu:122 */
+/** spec/ticket/members/sessions.mu */
 function forgetStrangers(x: RegistryMembersWork): void {
   const { state } = x
   state.statements = x.wrote(27, keepKeys(state.statements, keysOf(state.contacts)))
@@ -615,7 +599,7 @@ function forgetStrangers(x: RegistryMembersWork): void {
   state.unversioned = x.wrote(30, intersect(state.unversioned, keysOf(state.contacts)))
 }
 
-/** spec/ticket/members/ballots.mu:33 */
+/** spec/ticket/members/ballots.mu */
 function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   const { state } = x
   state.agreement = x.wrote(
@@ -648,7 +632,7 @@ function takePartInBallot(x: RegistryMembersWork, facts: LeaseFacts): void {
   } else {}
 }
 
-/** spec/ticket/members/ballots.mu:55 */
+/** spec/ticket/members/ballots.mu */
 function propose(x: RegistryMembersWork, next: SortedMap<NodeId, Seat> | null): void {
   const { state } = x
   if (!x.asked(36, next !== null)) return // there is nothing to propose, or a ballot has just begun
@@ -666,17 +650,14 @@ function propose(x: RegistryMembersWork, next: SortedMap<NodeId, Seat> | null): 
   } else {}
 }
 
-/** spec/ticket/members/registry-members.mu:47 */
 function isStarted({ state }: RegistryMembersReading): boolean {
   return size(state.settings.members) !== 0
 }
 
-/** spec/ticket/members/registry-members.mu:48 */
 function isAgreed({ state }: RegistryMembersReading): boolean {
   return agreesOnList(state.settings) && state.agreement.version !== noVersion
 }
 
-/** spec/ticket/members/registry-members.mu:49 */
 function inForce(x: RegistryMembersReading): Agreement {
   const { state } = x
   return isAgreed(x)
@@ -684,7 +665,6 @@ function inForce(x: RegistryMembersReading): Agreement {
     : Agreement$({ version: noVersion, members: state.settings.members, promised: null, accepted: null })
 }
 
-/** spec/ticket/members/registry-members.mu:51 */
 function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement {
   const { config, state } = x
   return Statement$({
@@ -696,7 +676,6 @@ function statementWith(x: RegistryMembersReading, facts: LeaseFacts): Statement 
   })
 }
 
-/** spec/ticket/members/registry-members.mu:109 */
 function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId> {
   return union(
     setOf<NodeId>([self]),
@@ -708,7 +687,6 @@ function sharingFile({ self, state }: RegistryMembersReading): SortedSet<NodeId>
   )
 }
 
-/** spec/ticket/members/registry-members.mu:166 */
 function electorateNow(x: RegistryMembersReading): Electorate {
   const { state } = x
   const members = inForce(x).members
@@ -729,7 +707,6 @@ function electorateNow(x: RegistryMembersReading): Electorate {
 /**
  * A member of an earlier release, or without --registry, stores no list, so the file has to be trusted. Two of three members may
  * begin without the third. In a larger file, those that answer may be the newcomers to a registry that runs without them.
- * (spec/ticket/members/registry-members.mu:182)
  */
 function basis(x: RegistryMembersReading): Basis {
   const { state } = x
@@ -742,7 +719,6 @@ function basis(x: RegistryMembersReading): Basis {
             : size(state.settings.members) > 3 ? 'Doubtful' : 'OwnFile'
 }
 
-/** spec/ticket/members/registry-members.mu:189 */
 function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): KnownPeer {
   const { state } = x
   return KnownPeer$({
@@ -757,19 +733,19 @@ function knownPeer(x: RegistryMembersReading, peer: NodeId, it: Statement): Know
   })
 }
 
-/** spec/ticket/members/sessions.mu:26 */
+/** spec/ticket/members/sessions.mu */
 function challengeTo({ state }: RegistryMembersReading, peer: NodeId): Challenge {
   return Challenge$({ incarnation: state.ownProcess, count: get(state.sessions, peer) ?? 0 })
 }
 
-/** spec/ticket/members/ballots.mu:14 */
+/** spec/ticket/members/ballots.mu */
 function isChanging({ state }: RegistryMembersReading): boolean {
   return !same(state.agreement.members, state.settings.members) ||
     state.agreement.version < firstVersion ||
     state.agreement.promised !== null
 }
 
-/** The statements about the list in force, including this member's. (spec/ticket/members/ballots.mu:18) */
+/** The statements about the list in force, including this member's. (spec/ticket/members/ballots.mu) */
 function current(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<NodeId, Statement> {
   const { self, state } = x
   return merge(
@@ -778,42 +754,39 @@ function current(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<NodeId
   )
 }
 
-/**
- * Only the agreements that would outlast a crash count towards a majority.
- * (spec/ticket/members/ballots.mu:22)
- */
+/** Only the agreements that would outlast a crash count towards a majority. (spec/ticket/members/ballots.mu) */
 function binding(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<NodeId, Agreement> {
   return mapOf<NodeId, Agreement>(
     pairs(current(x, facts)).filter(([n, it]) => it.stored).map(([n, it]) => [n, it.agreement] as const),
   )
 }
 
-/** spec/ticket/members/ballots.mu:23 */
+/** spec/ticket/members/ballots.mu */
 function acceptorsOf(x: RegistryMembersReading, ballot: Ballot, facts: LeaseFacts): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(binding(x, facts)).filter(([n, it]) => same(it.accepted, ballot)).map(([n, it]) => n))
 }
 
-/** spec/ticket/members/ballots.mu:25 */
+/** spec/ticket/members/ballots.mu */
 function isQuorum({ state }: RegistryMembersReading, voters: SortedSet<NodeId>): boolean {
   return 2 * size(intersect(voters, keysOf(state.agreement.members))) > size(state.agreement.members)
 }
 
 /**
  * The sites that have the right to own the ticket, and lose it with this list.
- * (spec/ticket/members/ballots.mu:28)
+ * (spec/ticket/members/ballots.mu)
  */
 function retiredBy({ state }: RegistryMembersReading, next: SortedMap<NodeId, Seat>): SortedSet<NodeId> {
   return without(ownersOf(state.agreement.members), ownersOf(next))
 }
 
-/** The sites that this member knows to have a lease. (spec/ticket/members/ballots.mu:30) */
+/** The sites that this member knows to have a lease. (spec/ticket/members/ballots.mu) */
 function holders({ self, state }: RegistryMembersReading, facts: LeaseFacts): SortedSet<NodeId> {
   return only(keysOf(state.agreement.members), n => facts.promisee === n || n === self && facts.version !== null)
 }
 
 /**
  * The step towards this member's file, if it may begin. A step that changes nothing ends a ballot that is no longer wanted.
- * (spec/ticket/members/ballots.mu:49)
+ * (spec/ticket/members/ballots.mu)
  */
 function wantedStep(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<NodeId, Seat> | null {
   const { state } = x
@@ -825,7 +798,7 @@ function wantedStep(x: RegistryMembersReading, facts: LeaseFacts): SortedMap<Nod
 
 /**
  * A site that has accepted its own removal has no lease. A blank member may have promised one to any other.
- * (spec/ticket/members/ballots.mu:64)
+ * (spec/ticket/members/ballots.mu)
  */
 function mayAccept(x: RegistryMembersReading, ballot: Ballot, facts: LeaseFacts): boolean {
   const { self } = x
@@ -951,7 +924,6 @@ const rules: Rules<RegistryMembersConfig, RegistryMembersState> = {
   draft: (before, write) => produce<RegistryMembersState, Open<RegistryMembersState>>(before, write),
 }
 
-/** spec/ticket/members/registry-members.mu:25 */
 export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersState, {
   hears: MemberStarted | SettingsReloaded | AgreementStored | Standing | Elected | ForceMembers | LeaseChecked,
   emits: CheckLease | ContactsChanged | MembersForced | ElectorateChanged,
@@ -960,7 +932,7 @@ export const RegistryMembers: Machine<RegistryMembersConfig, RegistryMembersStat
   kind: 'machine',
   name: 'RegistryMembers',
   module: 'ticket/members/registry-members',
-  hash: '90200c1cd59159a401567ac464bde035828c9cbec50226e316eb2dc6c45e47eb',
+  hash: $hashes['ticket/members/registry-members.RegistryMembers'],
   config: settings.fields,
   phases: [],
   state: rules.state,

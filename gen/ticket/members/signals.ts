@@ -18,7 +18,6 @@ import {
  * From the host, directly after the start. `incarnation` is a number above 0 that no earlier process of this member had. `restored`
  * replaces the stored agreement, for a floating member. `wasInUse`: an earlier release has left state, but no agreement. `sibling` is
  * the list of another ticket. `isAdded`: a reload has added this one, so a list that it has stored may have missed any number of changes.
- * (spec/ticket/members/signals.mu:8)
  */
 export type MemberStarted = Rec & {
   readonly kind: 'MemberStarted'
@@ -30,39 +29,27 @@ export type MemberStarted = Rec & {
   readonly isAdded: boolean
 }
 
-/** spec/ticket/members/signals.mu:16 */
 export type SettingsReloaded = Rec & { readonly kind: 'SettingsReloaded'; readonly settings: MemberSettings }
 
-/**
- * From the host of a floating member: its successor would find this agreement in the cluster.
- * (spec/ticket/members/signals.mu:18)
- */
+/** From the host of a floating member: its successor would find this agreement in the cluster. */
 export type AgreementStored = Rec & { readonly kind: 'AgreementStored'; readonly agreement: Agreement }
 
 /**
  * An operator asserts that the members which the file does not list are stopped, and that their sites run nothing.
- * (spec/ticket/members/signals.mu:20)
  */
 export type ForceMembers = Rec & { readonly kind: 'ForceMembers' }
 
-/**
- * The answer. The file is in force unless some of its sites are `missing`: they are not known to have it too.
- * (spec/ticket/members/signals.mu:22)
- */
+/** The answer. The file is in force unless some of its sites are `missing`: they are not known to have it too. */
 export type MembersForced = Rec & { readonly kind: 'MembersForced'; readonly missing: SortedSet<NodeId> }
 
-/**
- * To the host: the members with which messages are exchanged, and their addresses.
- * (spec/ticket/members/signals.mu:24)
- */
+/** To the host: the members with which messages are exchanged, and their addresses. */
 export type ContactsChanged = Rec & { readonly kind: 'ContactsChanged'; readonly addresses: SortedMap<NodeId, string> }
 
-/** The answer to a grant at a site that is not in the agreed list. (spec/ticket/members/signals.mu:26) */
+/** The answer to a grant at a site that is not in the agreed list. */
 export type MembersUnsettled = Rec & { readonly kind: 'MembersUnsettled' }
 
 /**
  * `hasList`: the peer has this member's list, or a later one. `hasOtherUnit`: its times on the wire have another unit.
- * (spec/ticket/members/signals.mu:29)
  */
 export type KnownPeer = Rec & {
   readonly incarnation: number
@@ -75,11 +62,10 @@ export type KnownPeer = Rec & {
 
 /**
  * Why a list is believed. `Shared`: other members have it too. `OwnFile` and `Doubtful`: it is only this member's file.
- * (spec/ticket/members/signals.mu:38)
  */
 export type Basis = 'Shared' | 'OwnFile' | 'Doubtful'
 
-/** Only `candidates` may obtain a lease. Any of the `sites` may have one. (spec/ticket/members/signals.mu:40) */
+/** Only `candidates` may obtain a lease. Any of the `sites` may have one. */
 export type Electorate = Rec & {
   readonly version: number
   readonly voters: SortedSet<NodeId>
@@ -90,12 +76,10 @@ export type Electorate = Rec & {
   readonly peers: SortedMap<NodeId, KnownPeer>
 }
 
-/** spec/ticket/members/signals.mu:49 */
 export type ElectorateChanged = Rec & { readonly kind: 'ElectorateChanged'; readonly electorate: Electorate }
 
 /**
  * `version` is present while this site has a lease or may be stopping after one. It is that of the list whose majority gave it, or 0.
- * (spec/ticket/members/signals.mu:52)
  */
 export type LeaseFacts = Rec & {
   readonly promisee: NodeId | null
@@ -106,11 +90,9 @@ export type LeaseFacts = Rec & {
 
 /**
  * `Ticket` answers with `LeaseChecked` in the same step. It also emits that when a new list has confirmed its lease.
- * (spec/ticket/members/signals.mu:54)
  */
 export type CheckLease = Rec & { readonly kind: 'CheckLease' }
 
-/** spec/ticket/members/signals.mu:55 */
 export type LeaseChecked = Rec & { readonly kind: 'LeaseChecked'; readonly facts: LeaseFacts }
 
 export const MemberStartedShape: RecordShape = {

@@ -18,6 +18,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Acknowledged,
   AcknowledgedShape,
@@ -48,14 +49,12 @@ const { sum, within } = partialOps(file)
 
 /**
  * A copy is the set of the edits that led to it. Each is a power of two, so the sum is a digest. `discarded` are those that an
- * operator has discarded by forcing. (spec/ticket/models/config-replication.mu:8)
+ * operator has discarded by forcing.
  */
 export type Copy = Rec & { readonly edits: SortedSet<number>; readonly discarded: SortedSet<number> }
 
-/** spec/ticket/models/config-replication.mu:10 */
 export type Offer = Rec & { readonly kind: 'Offer'; readonly version: SortedMap<Author, number>; readonly copy: Copy }
 
-/** spec/ticket/models/config-replication.mu:11 */
 export type Reply = Rec & {
   readonly kind: 'Reply'
   readonly verdict: Verdict
@@ -63,25 +62,18 @@ export type Reply = Rec & {
   readonly edits: SortedSet<number>
 }
 
-/** spec/ticket/models/config-replication.mu:13 */
 export type Edit = Rec & { readonly kind: 'Edit' }
 
-/** spec/ticket/models/config-replication.mu:14 */
 export type Replicate = Rec & { readonly kind: 'Replicate'; readonly force: boolean }
 
-/** spec/ticket/models/config-replication.mu:15 */
 export type OwnerIs = Rec & { readonly kind: 'OwnerIs'; readonly site: NodeId }
 
-/** spec/ticket/models/config-replication.mu:17 */
 export type Sending = Rec & { readonly kind: 'Sending'; readonly owner: NodeId | null }
 
-/** spec/ticket/models/config-replication.mu:18 */
 export type Accepting = Rec & { readonly kind: 'Accepting'; readonly owner: NodeId | null; readonly accepts: boolean }
 
-/** spec/ticket/models/config-replication.mu:19 */
 export type Overwriting = Rec & { readonly kind: 'Overwriting'; readonly lost: SortedSet<number> }
 
-/** spec/ticket/models/config-replication.mu:21 */
 export type Step =
   | Rec & { readonly kind: 'Ready' }
   | Rec & { readonly kind: 'Publishing' }
@@ -305,13 +297,11 @@ function reactOfReplicatingSite(name: string): Reaction<ReplicatingSiteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/config-replication.mu:51 */
 function onOwnerIs(x: ReplicatingSiteWork, { site }: OwnerIs): void {
   const { state } = x
   state.owner = x.wrote(1, site)
 }
 
-/** spec/ticket/models/config-replication.mu:53 */
 function onEdit(x: ReplicatingSiteWork): void {
   const { self, state } = x
   if (!x.asked(2, state.made < 2)) return x.refuse(2) // the model has two edits for each site
@@ -324,7 +314,6 @@ function onEdit(x: ReplicatingSiteWork): void {
   state.made = x.wrote(4, within(state.made + 1, 0, 2, '56:5'))
 }
 
-/** spec/ticket/models/config-replication.mu:59 */
 function onReplicate(x: ReplicatingSiteWork, { force }: Replicate): void {
   const { state } = x
   if (!x.asked(5, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(5) // one step at a time
@@ -332,7 +321,6 @@ function onReplicate(x: ReplicatingSiteWork, { force }: Replicate): void {
   publish(x)
 }
 
-/** spec/ticket/models/config-replication.mu:65 */
 function onOffer(x: ReplicatingSiteWork, { version, copy }: Offer, sender: NodeId): void {
   const { config, state } = x
   if (!x.asked(7, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(7) // one step at a time
@@ -340,7 +328,6 @@ function onOffer(x: ReplicatingSiteWork, { version, copy }: Offer, sender: NodeI
   x.emit(Admit$({ kind: 'Admit', sender, owner: state.owner, accepts: config.accepts }))
 }
 
-/** spec/ticket/models/config-replication.mu:71 */
 function onReply(x: ReplicatingSiteWork, { verdict, version, edits }: Reply, receiver: NodeId): void {
   const { state } = x
   if (!x.asked(9, same(state.step, Ready$({ kind: 'Ready' })))) return x.refuse(9) // one step at a time
@@ -348,7 +335,6 @@ function onReply(x: ReplicatingSiteWork, { verdict, version, edits }: Reply, rec
   x.emit(Acknowledged$({ kind: 'Acknowledged', verdict, version, force: state.forcing }))
 }
 
-/** spec/ticket/models/config-replication.mu:77 */
 function onDecided(x: ReplicatingSiteWork, { verdict, version: own }: Decided): void {
   const { config, self, state } = x
   const last2 = state.step
@@ -413,10 +399,7 @@ function onDecided(x: ReplicatingSiteWork, { verdict, version: own }: Decided): 
   }
 }
 
-/**
- * The CIB refuses a patch for an older epoch. The member may crash before it learns of a write.
- * (spec/ticket/models/config-replication.mu:107)
- */
+/** The CIB refuses a patch for an older epoch. The member may crash before it learns of a write. */
 function onWrite(x: ReplicatingSiteWork): void {
   const { state } = x
   const last2 = state.step
@@ -451,7 +434,6 @@ function onWrite(x: ReplicatingSiteWork): void {
   }
 }
 
-/** spec/ticket/models/config-replication.mu:128 */
 function publish(x: ReplicatingSiteWork): void {
   const { state } = x
   state.step = x.wrote(0, Publishing$({ kind: 'Publishing' }))
@@ -522,10 +504,7 @@ const rulesOfReplicatingSite: Rules<ReplicatingSiteConfig, ReplicatingSiteState>
   draft: (before, write) => produce<ReplicatingSiteState, Open<ReplicatingSiteState>>(before, write),
 }
 
-/**
- * A site's CIB, and the steps that `src/runtime/tickets/replication` performs around the decisions.
- * (spec/ticket/models/config-replication.mu:32)
- */
+/** A site's CIB, and the steps that `src/runtime/tickets/replication` performs around the decisions. */
 export const ReplicatingSite: Machine<ReplicatingSiteConfig, ReplicatingSiteState, {
   hears: OwnerIs | Edit | Replicate | Decided,
   emits: Recall | Publish | Admit | Acknowledged | Sending | Compare | Accepting | Overwriting | Stored,
@@ -534,7 +513,7 @@ export const ReplicatingSite: Machine<ReplicatingSiteConfig, ReplicatingSiteStat
   kind: 'machine',
   name: 'ReplicatingSite',
   module: 'ticket/models/config-replication',
-  hash: 'ee0086a5dcc56442d733d440fe4f279bf13c1e187cb8837c8e22cc730a611406',
+  hash: $hashes['ticket/models/config-replication.ReplicatingSite'],
   config: settingsOfReplicatingSite.fields,
   phases: [],
   state: rulesOfReplicatingSite.state,
@@ -595,18 +574,15 @@ function reactOfConfigKept(name: string): Reaction<ConfigKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/config-replication.mu:138 */
 function onSending(x: ConfigKeptWork, { owner }: Sending, node: NodeId): void {
   x.assert(0, 'onlyOwnerSends', (owner ?? node) === node)
 }
 
-/** spec/ticket/models/config-replication.mu:139 */
 function onAccepting(x: ConfigKeptWork, { owner, accepts }: Accepting, node: NodeId): void {
   x.assert(1, 'ownerKeepsItsCopy', owner !== node)
   x.assert(2, 'optedIn', accepts)
 }
 
-/** spec/ticket/models/config-replication.mu:143 */
 function onOverwriting(x: ConfigKeptWork, { lost }: Overwriting, node: NodeId): void {
   x.assert(3, 'noEditLost', size(lost) === 0)
 }
@@ -631,12 +607,11 @@ const rulesOfConfigKept: Rules<ConfigKeptConfig, ConfigKeptState> = {
   draft: (before, write) => produce<ConfigKeptState, Open<ConfigKeptState>>(before, write),
 }
 
-/** spec/ticket/models/config-replication.mu:137 */
 export const ConfigKept: Machine<ConfigKeptConfig, ConfigKeptState> = {
   kind: 'monitor',
   name: 'ConfigKept',
   module: 'ticket/models/config-replication',
-  hash: '0f4b998a8e51a006aae5d52336873013c792ea8ab8fe1efbcf9859de12dbf33d',
+  hash: $hashes['ticket/models/config-replication.ConfigKept'],
   config: settingsOfConfigKept.fields,
   phases: [],
   state: rulesOfConfigKept.state,

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Renewing, RenewingShape, type Update, UpdateShape } from '../../ticket/messages.ts'
 
 /**
@@ -59,7 +60,6 @@ function react(name: string): Reaction<BoothdUpdatesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/convergence.mu:124 */
 function onRenewing(x: BoothdUpdatesWork): void {
   const { self } = x
   x.send(Update$({ kind: 'Update', term: 0, validFor: 0 }), without(setOf<NodeId>([1, 2, 3]), setOf<NodeId>([self])))
@@ -80,7 +80,7 @@ const rules: Rules<BoothdUpdatesConfig, BoothdUpdatesState> = {
   draft: (before, write) => produce<BoothdUpdatesState, Open<BoothdUpdatesState>>(before, write),
 }
 
-/** An owner that is a boothd also sends an update at each renewal. (spec/ticket/models/convergence.mu:123) */
+/** An owner that is a boothd also sends an update at each renewal. */
 export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   hears: Renewing,
   emits: never,
@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'a20c0e9b3624640653d37bfa5c78ffd10ae64b003d7b94c07c5b43054cb37f74',
+  hash: $hashes['ticket/models/convergence.BoothdUpdates'],
   config: settings.fields,
   phases: [],
   state: rules.state,

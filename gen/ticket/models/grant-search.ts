@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Partition } from '../../ticket/candidacy.ts'
 import { type GrantFound, GrantFoundShape, type Resume, ResumeShape } from '../../ticket/messages.ts'
 import {
@@ -103,13 +104,11 @@ function reactOfJoiningNode(name: string): Reaction<JoiningNodeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/grant-search.mu:23 */
 function onStart(x: JoiningNodeWork): void {
   x.arm(progress, 1000)
   x.arm(poll, 1000)
 }
 
-/** spec/ticket/models/grant-search.mu:27 */
 function onProgress(x: JoiningNodeWork): void {
   const { state } = x
   if (x.asked(0, !same(state.exchanged, state.ring))) {
@@ -122,7 +121,6 @@ function onProgress(x: JoiningNodeWork): void {
   }
 }
 
-/** spec/ticket/models/grant-search.mu:35 */
 function onPoll(x: JoiningNodeWork): void {
   const { config, state } = x
   const partition = Partition$({
@@ -142,7 +140,6 @@ function onPoll(x: JoiningNodeWork): void {
   x.arm(poll, 1000)
 }
 
-/** spec/ticket/models/grant-search.mu:41 */
 function onGrantFound(x: JoiningNodeWork): void {
   const { state } = x
   state.found = x.wrote(4, true)
@@ -178,7 +175,6 @@ const rulesOfJoiningNode: Rules<JoiningNodeConfig, JoiningNodeState> = {
 
 /**
  * Node 1 of three. Only `witness` knows whether the ticket is `granted`. The others have missed the last grant or revoke.
- * (spec/ticket/models/grant-search.mu:9)
  */
 export const JoiningNode: Machine<JoiningNodeConfig, JoiningNodeState, {
   hears: GrantFound,
@@ -188,7 +184,7 @@ export const JoiningNode: Machine<JoiningNodeConfig, JoiningNodeState, {
   kind: 'machine',
   name: 'JoiningNode',
   module: 'ticket/models/grant-search',
-  hash: '600d67c42bca379e1cbb450d4b8f89959b1c47f4d7ef0b9ea3b171b2af419946',
+  hash: $hashes['ticket/models/grant-search.JoiningNode'],
   config: settingsOfJoiningNode.fields,
   phases: [],
   state: rulesOfJoiningNode.state,
@@ -248,7 +244,6 @@ function reactOfFloatingStart(name: string): Reaction<FloatingStartWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/grant-search.mu:70 */
 function onClusterSurveyed(x: FloatingStartWork, { survey }: ClusterSurveyed): void {
   const { state } = x
   matched: {
@@ -274,7 +269,6 @@ function onClusterSurveyed(x: FloatingStartWork, { survey }: ClusterSurveyed): v
   }
 }
 
-/** spec/ticket/models/grant-search.mu:77 */
 function onResume(x: FloatingStartWork, { validFor }: Resume): void {
   const { state } = x
   state.inherited = x.wrote(2, validFor > 0)
@@ -302,10 +296,7 @@ const rulesOfFloatingStart: Rules<FloatingStartConfig, FloatingStartState> = {
   draft: (before, write) => produce<FloatingStartState, Open<FloatingStartState>>(before, write),
 }
 
-/**
- * The host of a floating member, which the cluster may start in any quorate ring.
- * (spec/ticket/models/grant-search.mu:64)
- */
+/** The host of a floating member, which the cluster may start in any quorate ring. */
 export const FloatingStart: Machine<FloatingStartConfig, FloatingStartState, {
   hears: ClusterSurveyed | Resume,
   emits: TakeOver,
@@ -314,7 +305,7 @@ export const FloatingStart: Machine<FloatingStartConfig, FloatingStartState, {
   kind: 'machine',
   name: 'FloatingStart',
   module: 'ticket/models/grant-search',
-  hash: '5116774d3b50b1dbfb3316b50e277809670bb932d20e5dd8abd389559da74f62',
+  hash: $hashes['ticket/models/grant-search.FloatingStart'],
   config: settingsOfFloatingStart.fields,
   phases: [],
   state: rulesOfFloatingStart.state,

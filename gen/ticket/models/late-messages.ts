@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type SiteReported, SiteReportedShape, type WriteTicket, WriteTicketShape } from '../../ticket/messages.ts'
 
 /**
@@ -64,7 +65,6 @@ function react(name: string): Reaction<PromptSiteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/late-messages.mu:16 */
 function onWriteTicket(x: PromptSiteWork, { granted, validFor, awaited }: WriteTicket): void {
   const { state } = x
   if (x.asked(0, granted)) {
@@ -96,7 +96,7 @@ const rules: Rules<PromptSiteConfig, PromptSiteState> = {
   draft: (before, write) => produce<PromptSiteState, Open<PromptSiteState>>(before, write),
 }
 
-/** A cluster whose resources stop at once. (spec/ticket/models/late-messages.mu:12) */
+/** A cluster whose resources stop at once. */
 export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   hears: WriteTicket,
   emits: SiteReported,
@@ -105,7 +105,7 @@ export const PromptSite: Machine<PromptSiteConfig, PromptSiteState, {
   kind: 'machine',
   name: 'PromptSite',
   module: 'ticket/models/late-messages',
-  hash: '38a7ff21d37c2fc785ac85a304d1cb9ce3e99d382443c14fa2ed41a946029271',
+  hash: $hashes['ticket/models/late-messages.PromptSite'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Ack,
   AckShape,
@@ -36,10 +37,7 @@ import {
 
 const file = 'spec/ticket/models/latency.mu'
 
-/**
- * Input from the environment: the rival asks the voter for a lease, in a later term and without an election.
- * (spec/ticket/models/latency.mu:12)
- */
+/** Input from the environment: the rival asks the voter for a lease, in a later term and without an election. */
 export type Usurp = Rec & { readonly kind: 'Usurp' }
 
 export const UsurpShape: RecordShape = { kind: 'record', name: 'Usurp', tag: true, fields: [] }
@@ -80,7 +78,6 @@ function react(name: string): Reaction<RivalWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/latency.mu:15 */
 function onUsurp(x: RivalWork): void {
   x.send(Heartbeat$({ kind: 'Heartbeat', term: 9, validFor: 0, round: 0, incarnation: 0 }), 2)
 }
@@ -100,7 +97,6 @@ const rules: Rules<RivalConfig, RivalState> = {
   draft: (before, write) => produce<RivalState, Open<RivalState>>(before, write),
 }
 
-/** spec/ticket/models/latency.mu:14 */
 export const Rival: Machine<RivalConfig, RivalState, {
   hears: Usurp,
   emits: never,
@@ -109,7 +105,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '678c76dac94d80d03becc43060e69a50fb9ceb1e013ec21935e08d694391d1e3',
+  hash: $hashes['ticket/models/latency.Rival'],
   config: settings.fields,
   phases: [],
   state: rules.state,

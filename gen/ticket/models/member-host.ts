@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Agreement, type MemberSettings, type Seat, noVersion } from '../../ticket/members/lists.ts'
 import {
   type MemberStarted,
@@ -34,7 +35,7 @@ import {
 const file = 'spec/ticket/models/member-host.mu'
 const { int } = partialOps(file)
 
-/** An operator lists these members in the file. (spec/ticket/models/member-host.mu:8) */
+/** An operator lists these members in the file. */
 export type EditFile = Rec & { readonly kind: 'EditFile'; readonly members: SortedSet<NodeId> }
 
 export const EditFileShape: RecordShape = {
@@ -76,7 +77,6 @@ export const withoutSecond: SortedSet<NodeId> = setOf<NodeId>([1, 3])
 
 export const newcomers: SortedSet<NodeId> = setOf<NodeId>([2, 4, 5])
 
-/** spec/ticket/models/member-host.mu:16 */
 export function listOf(members: SortedSet<NodeId>): SortedMap<NodeId, Seat> {
   return mapOf<NodeId, Seat>(
     members.items.map(n => [n, Seat$({ address: '', role: n === 3 || n === 5 ? 'Voting' : 'Owning' })] as const),
@@ -127,7 +127,6 @@ function react(name: string): Reaction<MemberHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/member-host.mu:35 */
 function onStart(x: MemberHostWork): void {
   const { config, state } = x
   state.starts = x.wrote(0, int(state.starts + 1, '36:15'))
@@ -144,7 +143,6 @@ function onStart(x: MemberHostWork): void {
   }))
 }
 
-/** spec/ticket/models/member-host.mu:43 */
 function onEditFile(x: MemberHostWork, { members }: EditFile): void {
   const { self, state } = x
   // the member has that file, or would not start with it
@@ -153,7 +151,6 @@ function onEditFile(x: MemberHostWork, { members }: EditFile): void {
   x.emit(SettingsReloaded$({ kind: 'SettingsReloaded', settings: fromFile(x) }))
 }
 
-/** spec/ticket/models/member-host.mu:32 */
 function fromFile({ config, state }: MemberHostReading): MemberSettings {
   return MemberSettings$({
     members: listOf(state.file),
@@ -197,7 +194,7 @@ const rules: Rules<MemberHostConfig, MemberHostState> = {
   draft: (before, write) => produce<MemberHostState, Open<MemberHostState>>(before, write),
 }
 
-/** The host of a member, with its booth.conf. (spec/ticket/models/member-host.mu:20) */
+/** The host of a member, with its booth.conf. */
 export const MemberHost: Machine<MemberHostConfig, MemberHostState, {
   hears: EditFile,
   emits: MemberStarted | SettingsReloaded,
@@ -206,7 +203,7 @@ export const MemberHost: Machine<MemberHostConfig, MemberHostState, {
   kind: 'machine',
   name: 'MemberHost',
   module: 'ticket/models/member-host',
-  hash: '534696fbf026b94e4d54283b03b513d789a1645f6c4c8d017ac0f0c9fd1a1350',
+  hash: $hashes['ticket/models/member-host.MemberHost'],
   config: settings.fields,
   phases: [],
   state: rules.state,

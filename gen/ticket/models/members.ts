@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type CheckLease,
   CheckLeaseShape,
@@ -36,13 +37,11 @@ import {
 
 const file = 'spec/ticket/models/members.mu'
 
-/** From the environment: a site asks for a lease, or renews it. (spec/ticket/models/members.mu:9) */
+/** From the environment: a site asks for a lease, or renews it. */
 export type SeekLease = Rec & { readonly kind: 'SeekLease' }
 
-/** spec/ticket/models/members.mu:10 */
 export type AskPromise = Rec & { readonly kind: 'AskPromise'; readonly version: number }
 
-/** spec/ticket/models/members.mu:11 */
 export type GivePromise = Rec & { readonly kind: 'GivePromise'; readonly version: number }
 
 export const SeekLeaseShape: RecordShape = { kind: 'record', name: 'SeekLease', tag: true, fields: [] }
@@ -115,18 +114,15 @@ function react(name: string): Reaction<BareLeaseWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/members.mu:25 */
 function onCheckLease(x: BareLeaseWork): void {
   x.emit(LeaseChecked$({ kind: 'LeaseChecked', facts: facts(x) }))
 }
 
-/** spec/ticket/models/members.mu:26 */
 function onElectorateChanged(x: BareLeaseWork, { electorate }: ElectorateChanged): void {
   const { state } = x
   state.view = x.wrote(0, electorate)
 }
 
-/** spec/ticket/models/members.mu:27 */
 function onSeekLease(x: BareLeaseWork): void {
   const { self, state } = x
   if (!x.asked(1, state.view !== null)) return x.refuse(1) // this site may not ask, or need not
@@ -146,7 +142,6 @@ function onSeekLease(x: BareLeaseWork): void {
   } else {}
 }
 
-/** spec/ticket/models/members.mu:38 */
 function onAskPromise(x: BareLeaseWork, { version }: AskPromise, site: NodeId): void {
   const { state } = x
   if (!x.asked(5, state.view !== null)) return x.refuse(5) // this member may not promise
@@ -164,7 +159,6 @@ function onAskPromise(x: BareLeaseWork, { version }: AskPromise, site: NodeId): 
   } else {}
 }
 
-/** spec/ticket/models/members.mu:44 */
 function onGivePromise(x: BareLeaseWork, { version }: GivePromise, voter: NodeId): void {
   const { self, state } = x
   if (!x.asked(10, state.view !== null)) return x.refuse(10) // the request is over
@@ -183,7 +177,6 @@ function onGivePromise(x: BareLeaseWork, { version }: GivePromise, voter: NodeId
   } else {}
 }
 
-/** spec/ticket/models/members.mu:23 */
 function facts({ self, state }: BareLeaseReading): LeaseFacts {
   return LeaseFacts$({
     promisee: state.boundTo === self ? null : state.boundTo,
@@ -230,7 +223,6 @@ const rules: Rules<BareLeaseConfig, BareLeaseState> = {
   draft: (before, write) => produce<BareLeaseState, Open<BareLeaseState>>(before, write),
 }
 
-/** spec/ticket/models/members.mu:13 */
 export const BareLease: Machine<BareLeaseConfig, BareLeaseState, {
   hears: CheckLease | ElectorateChanged | SeekLease,
   emits: LeaseChecked,
@@ -239,7 +231,7 @@ export const BareLease: Machine<BareLeaseConfig, BareLeaseState, {
   kind: 'machine',
   name: 'BareLease',
   module: 'ticket/models/members',
-  hash: '389ccfa32e0b3a08375dd0bd97ac04df012723245a9a897636cc65c1497f6a52',
+  hash: $hashes['ticket/models/members.BareLease'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Partition, type PartitionIs, PartitionIsShape } from '../../ticket/candidacy.ts'
 import { type Ack, AckShape } from '../../ticket/messages.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
@@ -28,13 +29,10 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 
 const file = 'spec/ticket/models/registry-assumptions.mu'
 
-/** spec/ticket/models/registry-assumptions.mu:17 */
 export type Replay = Rec & { readonly kind: 'Replay' }
 
-/** spec/ticket/models/registry-assumptions.mu:92 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: number }
 
-/** spec/ticket/models/registry-assumptions.mu:93 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: number; readonly from: NodeId }
 
 export const ReplayShape: RecordShape = { kind: 'record', name: 'Replay', tag: true, fields: [] }
@@ -90,7 +88,6 @@ function reactOfForger(name: string): Reaction<ForgerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry-assumptions.mu:21 */
 function onReplay(x: ForgerWork): void {
   for (const round2 of List.of<number>(0, 1).items) {
     x.send(
@@ -115,15 +112,12 @@ const rulesOfForger: Rules<ForgerConfig, ForgerState> = {
   draft: (before, write) => produce<ForgerState, Open<ForgerState>>(before, write),
 }
 
-/**
- * An attacker who can replay datagrams, or has booth's shared key, acknowledges in another member's name.
- * (spec/ticket/models/registry-assumptions.mu:20)
- */
+/** An attacker who can replay datagrams, or has booth's shared key, acknowledges in another member's name. */
 export const Forger: Machine<ForgerConfig, ForgerState, { hears: Replay, emits: never, messages: Ack }> = {
   kind: 'machine',
   name: 'Forger',
   module: 'ticket/models/registry-assumptions',
-  hash: '562463c7d46a3face6922c5017d36fe0a1ad2d871caa2211e6c950e3d9123a23',
+  hash: $hashes['ticket/models/registry-assumptions.Forger'],
   config: settingsOfForger.fields,
   phases: [],
   state: rulesOfForger.state,
@@ -179,7 +173,6 @@ function reactOfSiteNode(name: string): Reaction<SiteNodeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry-assumptions.mu:104 */
 function onRegular(x: SiteNodeWork, { members: now }: Regular): void {
   const { config, state } = x
   state.members = x.wrote(0, now)
@@ -200,7 +193,6 @@ function onRegular(x: SiteNodeWork, { members: now }: Regular): void {
   }
 }
 
-/** spec/ticket/models/registry-assumptions.mu:111 */
 function onDeliver(x: SiteNodeWork): void {
   x.ignore('nothing is sent')
 }
@@ -230,10 +222,7 @@ const rulesOfSiteNode: Rules<SiteNodeConfig, SiteNodeState> = {
   draft: (before, write) => produce<SiteNodeState, Open<SiteNodeState>>(before, write),
 }
 
-/**
- * Every partition is quorate, as with `two_node`, and starts a member.
- * (spec/ticket/models/registry-assumptions.mu:96)
- */
+/** Every partition is quorate, as with `two_node`, and starts a member. */
 export const SiteNode: Machine<SiteNodeConfig, SiteNodeState, {
   hears: Regular | Deliver,
   emits: PartitionIs | Multicast,
@@ -242,7 +231,7 @@ export const SiteNode: Machine<SiteNodeConfig, SiteNodeState, {
   kind: 'machine',
   name: 'SiteNode',
   module: 'ticket/models/registry-assumptions',
-  hash: '28f97d6e908afee90a29099f5425dbf615b53c2cdb619dc390f3977a33d67ed3',
+  hash: $hashes['ticket/models/registry-assumptions.SiteNode'],
   config: settingsOfSiteNode.fields,
   phases: [],
   state: rulesOfSiteNode.state,

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Bid, BidShape } from '../../ticket/bids.ts'
 import type { Partition } from '../../ticket/candidacy.ts'
 import { type GrantTicket, GrantTicketShape } from '../../ticket/messages.ts'
@@ -134,13 +135,11 @@ function react(name: string): Reaction<SuccessorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry-floating.mu:23 */
 function onStart(x: SuccessorWork): void {
   const { config } = x
   x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
 }
 
-/** spec/ticket/models/registry-floating.mu:24 */
 function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster: NodeId): void {
   const { config, state } = x
   const partition = Partition$({
@@ -193,10 +192,7 @@ const rules: Rules<SuccessorConfig, SuccessorState> = {
   draft: (before, write) => produce<SuccessorState, Open<SuccessorState>>(before, write),
 }
 
-/**
- * Reads the cluster at the start of a floating member, in a site with fencing.
- * (spec/ticket/models/registry-floating.mu:15)
- */
+/** Reads the cluster at the start of a floating member, in a site with fencing. */
 export const Successor: Machine<SuccessorConfig, SuccessorState, {
   hears: never,
   emits: TakeOver | GrantTicket,
@@ -205,7 +201,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'aed1e51e68202ee8122541693eb4ebc53fb27b34d86b6079f361b7b2247597dc',
+  hash: $hashes['ticket/models/registry-floating.Successor'],
   config: settings.fields,
   phases: [],
   state: rules.state,

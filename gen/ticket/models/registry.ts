@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import type { Bid } from '../../ticket/bids.ts'
 import { type HandlerEnded, HandlerEndedShape, type RunHandler, RunHandlerShape } from '../../ticket/candidacy.ts'
 import {
@@ -41,10 +42,7 @@ import {
 const file = 'spec/ticket/models/registry.mu'
 const { int } = partialOps(file)
 
-/**
- * A `before-acquire-handler` that passes until `Break`. It takes no time, or hangs.
- * (spec/ticket/models/registry.mu:45)
- */
+/** A `before-acquire-handler` that passes until `Break`. It takes no time, or hangs. */
 export type Break = Rec & { readonly kind: 'Break'; readonly hangs: boolean }
 
 export const BreakShape: RecordShape = {
@@ -119,7 +117,6 @@ function reactOfOwnership(name: string): Reaction<OwnershipWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry.mu:23 */
 function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): void {
   const { state } = x
   x.assert(0, 'electedByMajority', size(voters) >= 2)
@@ -131,7 +128,6 @@ function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): v
   )
 }
 
-/** spec/ticket/models/registry.mu:29 */
 function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void {
   const { state } = x
   state.unwilling = x.wrote(
@@ -140,7 +136,6 @@ function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void
   )
 }
 
-/** spec/ticket/models/registry.mu:32 */
 function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, granted)) return x.refuse(5) // the ticket is revoked at that site
@@ -150,19 +145,16 @@ function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: N
   state.latest = x.wrote(9, term)
 }
 
-/** spec/ticket/models/registry.mu:39 */
 function onCrash(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.restarted = x.wrote(10, union(state.restarted, setOf<NodeId>([node])))
 }
 
-/** spec/ticket/models/registry.mu:40 */
 function onRevokeCompleted(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.revoked = x.wrote(11, true)
 }
 
-/** spec/ticket/models/registry.mu:41 */
 function onGrantTicket(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.revoked = x.wrote(12, false)
@@ -203,12 +195,11 @@ const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
   draft: (before, write) => produce<OwnershipState, Open<OwnershipState>>(before, write),
 }
 
-/** spec/ticket/models/registry.mu:14 */
 export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'ticket/models/registry',
-  hash: 'c47f004480c08d29541cb7fe18fdbd4a5b70ca702515e24a581543c5f3dad449',
+  hash: $hashes['ticket/models/registry.Ownership'],
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
@@ -271,14 +262,12 @@ function reactOfHandler(name: string): Reaction<HandlerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry.mu:52 */
 function onBreak(x: HandlerWork, { hangs }: Break): void {
   const { state } = x
   state.broken = x.wrote(0, true)
   state.hanging = x.wrote(1, hangs)
 }
 
-/** spec/ticket/models/registry.mu:56 */
 function onRunHandler(x: HandlerWork, { run }: RunHandler): void {
   const { state } = x
   if (x.asked(2, !state.hanging)) {
@@ -308,7 +297,6 @@ const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
   draft: (before, write) => produce<HandlerState, Open<HandlerState>>(before, write),
 }
 
-/** spec/ticket/models/registry.mu:47 */
 export const Handler: Machine<HandlerConfig, HandlerState, {
   hears: Break | RunHandler,
   emits: HandlerEnded,
@@ -317,7 +305,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'ticket/models/registry',
-  hash: '91af64b5c5ccbc7fed44c826c5c8a1a6c9326951557cba43f5a7d41c00bbb39e',
+  hash: $hashes['ticket/models/registry.Handler'],
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -373,20 +361,17 @@ function reactOfStopwatch(name: string): Reaction<StopwatchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/registry.mu:67 */
 function onGrantTicketOfStopwatch(x: StopwatchWork, { immediate }: GrantTicket): void {
   if (x.asked(0, !immediate)) {
     x.arm(waited, 5000)
   }
 }
 
-/** spec/ticket/models/registry.mu:70 */
 function onWriteTicketOfStopwatch(x: StopwatchWork, { granted }: WriteTicket): void {
   const { state } = x
   state.early = x.wrote(1, state.early || granted && has(state.armed, waited))
 }
 
-/** spec/ticket/models/registry.mu:71 */
 function onWaited(x: StopwatchWork): void {
   x.ignore('the timer only measures time')
 }
@@ -411,10 +396,7 @@ const rulesOfStopwatch: Rules<StopwatchConfig, StopwatchState> = {
   draft: (before, write) => produce<StopwatchState, Open<StopwatchState>>(before, write),
 }
 
-/**
- * Records whether a grant is written within 5 s of the operator's request.
- * (spec/ticket/models/registry.mu:62)
- */
+/** Records whether a grant is written within 5 s of the operator's request. */
 export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   hears: GrantTicket | WriteTicket,
   emits: never,
@@ -423,7 +405,7 @@ export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   kind: 'machine',
   name: 'Stopwatch',
   module: 'ticket/models/registry',
-  hash: 'bfd61dc9fc86fa56b9abf508d1c4407121eb31916c6bcca822bb039e01a094d0',
+  hash: $hashes['ticket/models/registry.Stopwatch'],
   config: settingsOfStopwatch.fields,
   phases: [],
   state: rulesOfStopwatch.state,

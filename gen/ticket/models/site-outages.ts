@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Partition, type SurveyCluster, SurveyClusterShape } from '../../ticket/candidacy.ts'
 import { type CibSurvey, CibSurveyShape, type CibSurveyed, CibSurveyedShape } from '../../ticket/models/sites.ts'
 import { type ClusterSurvey, type ClusterSurveyed, ClusterSurveyedShape } from '../../ticket/site-status.ts'
@@ -71,14 +72,12 @@ function reactOfSurveyor(name: string): Reaction<SurveyorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/site-outages.mu:21 */
 function onSurveyCluster(x: SurveyorWork): void {
   const { config } = x
   x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
   x.arm(timeout, 1000)
 }
 
-/** spec/ticket/models/site-outages.mu:25 */
 function onCibSurveyed(x: SurveyorWork, { up: answers }: CibSurveyed, cluster: NodeId): void {
   x.cancel(timeout)
   const partition = Partition$({
@@ -96,7 +95,6 @@ function onCibSurveyed(x: SurveyorWork, { up: answers }: CibSurveyed, cluster: N
   }))
 }
 
-/** spec/ticket/models/site-outages.mu:30 */
 function onTimeout(x: SurveyorWork): void {
   x.emit(ClusterSurveyed$({ kind: 'ClusterSurveyed', survey: null, shutdown: null }))
 }
@@ -118,7 +116,7 @@ const rulesOfSurveyor: Rules<SurveyorConfig, SurveyorState> = {
   draft: (before, write) => produce<SurveyorState, Open<SurveyorState>>(before, write),
 }
 
-/** The host's part of a survey. (spec/ticket/models/site-outages.mu:15) */
+/** The host's part of a survey. */
 export const Surveyor: Machine<SurveyorConfig, SurveyorState, {
   hears: SurveyCluster,
   emits: ClusterSurveyed,
@@ -127,7 +125,7 @@ export const Surveyor: Machine<SurveyorConfig, SurveyorState, {
   kind: 'machine',
   name: 'Surveyor',
   module: 'ticket/models/site-outages',
-  hash: '0bd0681a4cd79d0478a4e3d3bcb6921e266c016587b625bc39406f316d98d615',
+  hash: $hashes['ticket/models/site-outages.Surveyor'],
   config: settingsOfSurveyor.fields,
   phases: [],
   state: rulesOfSurveyor.state,
@@ -179,7 +177,6 @@ function reactOfCrashes(name: string): Reaction<CrashesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/site-outages.mu:37 */
 function onCrash(x: CrashesWork, node: NodeId): void {
   const { state } = x
   state.victims = x.wrote(0, union(state.victims, setOf<NodeId>([node])))
@@ -204,12 +201,11 @@ const rulesOfCrashes: Rules<CrashesConfig, CrashesState> = {
   draft: (before, write) => produce<CrashesState, Open<CrashesState>>(before, write),
 }
 
-/** spec/ticket/models/site-outages.mu:33 */
 export const Crashes: Machine<CrashesConfig, CrashesState> = {
   kind: 'monitor',
   name: 'Crashes',
   module: 'ticket/models/site-outages',
-  hash: '1d0af59dd491df12f1b99405a0d33de1179bca2bcec3a58df616ae65bc5c959b',
+  hash: $hashes['ticket/models/site-outages.Crashes'],
   config: settingsOfCrashes.fields,
   phases: [],
   state: rulesOfCrashes.state,

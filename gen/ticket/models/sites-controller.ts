@@ -28,6 +28,7 @@ import {
   TicketStoppedShape,
 } from '../../cluster/messages.ts'
 import { answersStopped, entryAfter, ticketOrder } from '../../cluster/ticket-requests.ts'
+import { $hashes } from '../../hashes.ts'
 import { type CibStopped, CibStoppedShape, type CibWrite, CibWriteShape } from '../../ticket/models/sites.ts'
 
 /** The two sites of `sites`, with the real controller stack on the one node of site 1. Node 6 is its ring. */
@@ -85,7 +86,6 @@ function react(name: string): Reaction<TicketRequestsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/sites-controller.mu:26 */
 function onCibWrite(x: TicketRequestsWork, { wish, validFor, call: theirs }: CibWrite, member: NodeId): void {
   const { state } = x
   const next = ticketOrder('shop', wish !== 'Stop', wish === 'Standby', validFor)
@@ -98,13 +98,11 @@ function onCibWrite(x: TicketRequestsWork, { wish, validFor, call: theirs }: Cib
   x.emit(Ask$({ kind: 'Ask', id: state.requests, order: next }))
 }
 
-/** spec/ticket/models/sites-controller.mu:34 */
 function onTicketStopped(x: TicketRequestsWork): void {
   const { state } = x
   state.vacant = x.wrote(5, true)
 }
 
-/** spec/ticket/models/sites-controller.mu:35 */
 function onAnswer(x: TicketRequestsWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (!x.asked(6, state.order !== null)) return x.refuse(6) // the member times out
@@ -146,7 +144,7 @@ const rules: Rules<TicketRequestsConfig, TicketRequestsState> = {
   draft: (before, write) => produce<TicketRequestsState, Open<TicketRequestsState>>(before, write),
 }
 
-/** The request `resources-ticket` on a node's control socket. (spec/ticket/models/sites-controller.mu:18) */
+/** The request `resources-ticket` on a node's control socket. */
 export const TicketRequests: Machine<TicketRequestsConfig, TicketRequestsState, {
   hears: TicketStopped | Answer,
   emits: Ask,
@@ -155,7 +153,7 @@ export const TicketRequests: Machine<TicketRequestsConfig, TicketRequestsState, 
   kind: 'machine',
   name: 'TicketRequests',
   module: 'ticket/models/sites-controller',
-  hash: '84f55c191bcd79ce9d685dd92136858d6f868d2988aba94e3946719f2e7b688c',
+  hash: $hashes['ticket/models/sites-controller.TicketRequests'],
   config: settings.fields,
   phases: [],
   state: rules.state,

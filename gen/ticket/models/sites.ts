@@ -27,6 +27,7 @@ import {
   type PoweredOff,
   PoweredOffShape,
 } from '../../cluster/properties.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type CibWritten,
   CibWrittenShape,
@@ -45,12 +46,12 @@ import { type GrantTicket, GrantTicketShape, type MayExit, MayExitShape } from '
 const file = 'spec/ticket/models/sites.mu'
 const { delay, int, mod } = partialOps(file)
 
-/** The state of the ticket in a cluster: granted, in standby or revoked. (spec/ticket/models/sites.mu:11) */
+/** The state of the ticket in a cluster: granted, in standby or revoked. */
 export type Wish = 'Run' | 'Standby' | 'Stop'
 
 /**
  * A call to the cluster's node, and its answer. `call` changes after each timeout, and so distinguishes a late answer from the current
- * one. (spec/ticket/models/sites.mu:14)
+ * one.
  */
 export type CibWrite = Rec & {
   readonly kind: 'CibWrite'
@@ -59,37 +60,24 @@ export type CibWrite = Rec & {
   readonly call: number
 }
 
-/** spec/ticket/models/sites.mu:15 */
 export type CibStopped = Rec & { readonly kind: 'CibStopped'; readonly call: number; readonly stopped: boolean }
 
-/**
- * The node has shut down, and has recorded whether it left the service running.
- * (spec/ticket/models/sites.mu:17)
- */
+/** The node has shut down, and has recorded whether it left the service running. */
 export type CibClosed = Rec & { readonly kind: 'CibClosed'; readonly call: number; readonly running: boolean }
 
-/** spec/ticket/models/sites.mu:18 */
 export type CibSurvey = Rec & { readonly kind: 'CibSurvey' }
 
-/** spec/ticket/models/sites.mu:19 */
 export type CibSurveyed = Rec & { readonly kind: 'CibSurveyed'; readonly granted: boolean; readonly up: boolean }
 
-/** spec/ticket/models/sites.mu:20 */
 export type PowerFails = Rec & { readonly kind: 'PowerFails' }
 
-/** spec/ticket/models/sites.mu:21 */
 export type ProcessEnds = Rec & { readonly kind: 'ProcessEnds' }
 
-/**
- * At a cluster: maintenance mode begins or ends; its node is shut down; it is started again.
- * (spec/ticket/models/sites.mu:23)
- */
+/** At a cluster: maintenance mode begins or ends; its node is shut down; it is started again. */
 export type Maintain = Rec & { readonly kind: 'Maintain'; readonly on: boolean }
 
-/** spec/ticket/models/sites.mu:24 */
 export type StopNode = Rec & { readonly kind: 'StopNode' }
 
-/** spec/ticket/models/sites.mu:25 */
 export type StartNode = Rec & { readonly kind: 'StartNode' }
 
 export const WishShape: EnumShape = {
@@ -222,14 +210,13 @@ function reactOfCibWriter(name: string): Reaction<CibWriterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** Nothing runs when the sites are first set up. (spec/ticket/models/sites.mu:45) */
+/** Nothing runs when the sites are first set up. */
 function onStart(x: CibWriterWork): void {
   const { state } = x
   state.vacant = x.wrote(1, !state.begun)
   state.begun = x.wrote(2, true)
 }
 
-/** spec/ticket/models/sites.mu:49 */
 function onWriteCib(x: CibWriterWork, { entry, validFor }: WriteCib): void {
   const { config, state } = x
   state.revoking = x.wrote(3, entry === 'Revoked')
@@ -246,7 +233,6 @@ function onWriteCib(x: CibWriterWork, { entry, validFor }: WriteCib): void {
   }
 }
 
-/** spec/ticket/models/sites.mu:60 */
 function onCibStopped(x: CibWriterWork, { call: theirs, stopped: stopped2 }: CibStopped, cluster: NodeId): void {
   const { state } = x
   // the call has timed out
@@ -255,7 +241,6 @@ function onCibStopped(x: CibWriterWork, { call: theirs, stopped: stopped2 }: Cib
   answer(x, NodeWrote$({ kind: 'NodeWrote', stopped: stopped2 }))
 }
 
-/** spec/ticket/models/sites.mu:65 */
 function onCibClosed(x: CibWriterWork, { call: theirs, running }: CibClosed, cluster: NodeId): void {
   const { state } = x
   // the call has timed out
@@ -269,19 +254,16 @@ function onCibClosed(x: CibWriterWork, { call: theirs, running }: CibClosed, clu
   )
 }
 
-/** spec/ticket/models/sites.mu:69 */
 function onUnanswered(x: CibWriterWork): void {
   const { state } = x
   state.call = x.wrote(9, mod(int(state.call + 1, '70:14'), 2, '70:13'))
   answer(x, WriteFailed$({ kind: 'WriteFailed' }))
 }
 
-/** spec/ticket/models/sites.mu:78 */
 function onMayExit(x: CibWriterWork): void {
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
 }
 
-/** spec/ticket/models/sites.mu:73 */
 function answer(x: CibWriterWork, outcome: WriteOutcome): void {
   const { state } = x
   x.cancel(unanswered)
@@ -325,7 +307,7 @@ const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
   draft: (before, write) => produce<CibWriterState, Open<CibWriterState>>(before, write),
 }
 
-/** The control socket between `TicketWriter` and the cluster. (spec/ticket/models/sites.mu:28) */
+/** The control socket between `TicketWriter` and the cluster. */
 export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   hears: WriteCib | MayExit,
   emits: CibWritten | ProcessEnds,
@@ -334,7 +316,7 @@ export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
   kind: 'machine',
   name: 'CibWriter',
   module: 'ticket/models/sites',
-  hash: '1e92e4e9c9a68d8499203ed9327d3f501dfc258e9ce0e8ce5877efecfe281aa2',
+  hash: $hashes['ticket/models/sites.CibWriter'],
   config: settingsOfCibWriter.fields,
   phases: [],
   state: rulesOfCibWriter.state,
@@ -418,12 +400,10 @@ function reactOfSiteCluster(name: string): Reaction<SiteClusterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/sites.mu:107 */
 function onStartOfSiteCluster(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:108 */
 function onCibWrite(x: SiteClusterWork, { wish: next, validFor, call }: CibWrite, member: NodeId): void {
   const { config, state } = x
   if (x.asked(8, hasLeft(x))) {
@@ -440,20 +420,17 @@ function onCibWrite(x: SiteClusterWork, { wish: next, validFor, call }: CibWrite
   }
 }
 
-/** spec/ticket/models/sites.mu:118 */
 function onCibSurvey(x: SiteClusterWork, member: NodeId): void {
   const { state } = x
   x.send(CibSurveyed$({ kind: 'CibSurveyed', granted: state.wish !== 'Stop', up: !hasLeft(x) }), member)
 }
 
-/** spec/ticket/models/sites.mu:119 */
 function onLease(x: SiteClusterWork): void {
   const { state } = x
   state.wish = x.wrote(11, 'Stop')
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:133 */
 function onStopped(x: SiteClusterWork): void {
   const { state } = x
   state.running = x.wrote(12, false)
@@ -462,7 +439,6 @@ function onStopped(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:139 */
 function onMaintain(x: SiteClusterWork, { on: enabled }: Maintain): void {
   const { state } = x
   if (!x.asked(13, !hasLeft(x))) return x.refuse(13) // no node takes the command
@@ -470,14 +446,12 @@ function onMaintain(x: SiteClusterWork, { on: enabled }: Maintain): void {
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:144 */
 function onStopNode(x: SiteClusterWork): void {
   const { state } = x
   state.leaving = x.wrote(15, true)
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:148 */
 function onStartNode(x: SiteClusterWork): void {
   const { state } = x
   if (!x.asked(16, hasLeft(x))) return x.refuse(16) // it is still shutting down
@@ -487,17 +461,14 @@ function onStartNode(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/ticket/models/sites.mu:155 */
 function onFenced(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/ticket/models/sites.mu:156 */
 function onPowerFails(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/ticket/models/sites.mu:123 */
 function act(x: SiteClusterWork): void {
   const { config, state } = x
   if (!x.asked(0, !state.maintenance)) return // the service is unmanaged
@@ -516,7 +487,6 @@ function act(x: SiteClusterWork): void {
   }
 }
 
-/** spec/ticket/models/sites.mu:157 */
 function powerOff(x: SiteClusterWork): void {
   const { self, state } = x
   state.running = x.wrote(7, false)
@@ -524,7 +494,6 @@ function powerOff(x: SiteClusterWork): void {
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
 }
 
-/** spec/ticket/models/sites.mu:105 */
 function hasLeft({ state }: SiteClusterReading): boolean {
   return state.leaving && (state.maintenance || !state.running)
 }
@@ -578,10 +547,7 @@ const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
   draft: (before, write) => produce<SiteClusterState, Open<SiteClusterState>>(before, write),
 }
 
-/**
- * A cluster with one service. A crash is that of its daemon: the service keeps running.
- * (spec/ticket/models/sites.mu:82)
- */
+/** A cluster with one service. A crash is that of its daemon: the service keeps running. */
 export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   hears: Maintain | StopNode | StartNode | PowerFails,
   emits: Activated | PoweredOff | ProcessEnds | Deactivated,
@@ -590,7 +556,7 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   kind: 'machine',
   name: 'SiteCluster',
   module: 'ticket/models/sites',
-  hash: '0cb461d8b632a37be23d063e9e77468501aa2e7a0903ba754594488daa7e2953',
+  hash: $hashes['ticket/models/sites.SiteCluster'],
   config: settingsOfSiteCluster.fields,
   phases: [],
   state: rulesOfSiteCluster.state,
@@ -649,7 +615,6 @@ function reactOfFirstGrant(name: string): Reaction<FirstGrantWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/sites.mu:174 */
 function onStartOfFirstGrant(x: FirstGrantWork): void {
   const { config, self, state } = x
   if (x.asked(0, config.grants && (config.at ?? self) === self && !state.done)) {
@@ -684,7 +649,7 @@ const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
   draft: (before, write) => produce<FirstGrantState, Open<FirstGrantState>>(before, write),
 }
 
-/** Grants the ticket once, when the sites are first set up. (spec/ticket/models/sites.mu:165) */
+/** Grants the ticket once, when the sites are first set up. */
 export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   hears: never,
   emits: GrantTicket,
@@ -693,7 +658,7 @@ export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   kind: 'machine',
   name: 'FirstGrant',
   module: 'ticket/models/sites',
-  hash: '266caadf8bbb2e9297f98d9b2af66d603b19181c836867d6c3ca762d34577669',
+  hash: $hashes['ticket/models/sites.FirstGrant'],
   config: settingsOfFirstGrant.fields,
   phases: [],
   state: rulesOfFirstGrant.state,

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type GrantTicket, GrantTicketShape } from '../../ticket/messages.ts'
 
 /**
@@ -58,7 +59,6 @@ function react(name: string): Reaction<OperatorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/ticket.mu:11 */
 function onStart(x: OperatorWork): void {
   x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
 }
@@ -78,12 +78,12 @@ const rules: Rules<OperatorConfig, OperatorState> = {
   draft: (before, write) => produce<OperatorState, Open<OperatorState>>(before, write),
 }
 
-/** An operator grants the ticket to this site as soon as it is up. (spec/ticket/models/ticket.mu:10) */
+/** An operator grants the ticket to this site as soon as it is up. */
 export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, emits: GrantTicket, messages: never }> = {
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: '586aedd6a527bd06916a4150ad3af80a766f4820c89c1d7fbf55d695d6c09107',
+  hash: $hashes['ticket/models/ticket.Operator'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -30,6 +30,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type DrainTicket, DrainTicketShape, type WriteTicket, WriteTicketShape } from '../../ticket/messages.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 
@@ -43,7 +44,6 @@ const { int, valueAt } = partialOps(file)
 
 /**
  * The first signal: the number of members that send in the capture, and the longest lease in it. A manual ticket has no lease.
- * (spec/ticket/properties/captures.mu:8)
  */
 export type TicketWatched = Rec & {
   readonly kind: 'TicketWatched'
@@ -51,19 +51,15 @@ export type TicketWatched = Rec & {
   readonly lease: number | null
 }
 
-/** spec/ticket/properties/captures.mu:9 */
 export type HeartbeatSent = Rec & { readonly kind: 'HeartbeatSent' }
 
-/** Emitted at the member that acknowledges. (spec/ticket/properties/captures.mu:11) */
+/** Emitted at the member that acknowledges. */
 export type HeartbeatAcked = Rec & { readonly kind: 'HeartbeatAcked'; readonly owner: NodeId; readonly time: number }
 
-/** Emitted at a member that sends a revoke or announces a release. (spec/ticket/properties/captures.mu:13) */
+/** Emitted at a member that sends a revoke or announces a release. */
 export type TicketGivenBack = Rec & { readonly kind: 'TicketGivenBack' }
 
-/**
- * From `muster conform`, ahead of the signals of a recorded step: its time, by the clock of its node.
- * (spec/ticket/properties/captures.mu:43)
- */
+/** From `muster conform`, ahead of the signals of a recorded step: its time, by the clock of its node. */
 export type RecordedAt = Rec & { readonly kind: 'RecordedAt'; readonly time: number }
 
 export const TicketWatchedShape: RecordShape = {
@@ -142,20 +138,17 @@ function reactOfTicketLaws(name: string): Reaction<TicketLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/captures.mu:24 */
 function onTicketWatched(x: TicketLawsWork, { members: count, lease: longest }: TicketWatched, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(0, count)
   state.lease = x.wrote(1, longest)
 }
 
-/** spec/ticket/properties/captures.mu:28 */
 function onHeartbeatSent(x: TicketLawsWork, node: NodeId): void {
   const { state } = x
   state.acked = x.wrote(2, put(state.acked, node, setOf<NodeId>([node])))
 }
 
-/** spec/ticket/properties/captures.mu:29 */
 function onHeartbeatAcked(x: TicketLawsWork, { owner, time }: HeartbeatAcked, node: NodeId): void {
   const { state } = x
   state.acked = x.wrote(
@@ -172,7 +165,6 @@ function onHeartbeatAcked(x: TicketLawsWork, { owner, time }: HeartbeatAcked, no
   )
 }
 
-/** spec/ticket/properties/captures.mu:39 */
 function onTicketGivenBack(x: TicketLawsWork, node: NodeId): void {
   const { state } = x
   state.owners = x.wrote(8, dropKeys(state.owners, setOf<NodeId>([node])))
@@ -216,12 +208,11 @@ const rulesOfTicketLaws: Rules<TicketLawsConfig, TicketLawsState> = {
   draft: (before, write) => produce<TicketLawsState, Open<TicketLawsState>>(before, write),
 }
 
-/** spec/ticket/properties/captures.mu:15 */
 export const TicketLaws: Machine<TicketLawsConfig, TicketLawsState> = {
   kind: 'monitor',
   name: 'TicketLaws',
   module: 'ticket/properties/captures',
-  hash: '21024ff3124c2afc8174bb048574aa6447d16c72d68abbd86421d558996c8bad',
+  hash: $hashes['ticket/properties/captures.TicketLaws'],
   config: settingsOfTicketLaws.fields,
   phases: [],
   state: rulesOfTicketLaws.state,
@@ -279,19 +270,16 @@ function reactOfGrantsApart(name: string): Reaction<GrantsApartWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/captures.mu:52 */
 function onRecordedAt(x: GrantsApartWork, { time }: RecordedAt, node: NodeId): void {
   const { state } = x
   state.now = x.wrote(0, time)
 }
 
-/** spec/ticket/properties/captures.mu:53 */
 function onDrainTicket(x: GrantsApartWork, { validFor }: DrainTicket, node: NodeId): void {
   const { state } = x
   state.until = x.wrote(1, put(state.until, node, int(state.now + validFor, '53:53')))
 }
 
-/** spec/ticket/properties/captures.mu:54 */
 function onWriteTicket(x: GrantsApartWork, { granted, validFor }: WriteTicket, node: NodeId): void {
   const { state } = x
   state.until = x.wrote(2, dropKeys(state.until, setOf<NodeId>([node])))
@@ -300,7 +288,6 @@ function onWriteTicket(x: GrantsApartWork, { granted, validFor }: WriteTicket, n
   state.until = x.wrote(5, put(state.until, node, int(state.now + validFor, '58:20')))
 }
 
-/** spec/ticket/properties/captures.mu:60 */
 function onUnrecorded(x: GrantsApartWork, node: NodeId): void {
   const { state } = x
   state.until = x.wrote(6, dropKeys(state.until, setOf<NodeId>([node])))
@@ -334,13 +321,13 @@ const rulesOfGrantsApart: Rules<GrantsApartConfig, GrantsApartState> = {
 
 /**
  * For the traces of members. A site has the ticket until its member revokes it or the lease that it wrote ends, whether the member
- * runs, is paused or has died. (spec/ticket/properties/captures.mu:47)
+ * runs, is paused or has died.
  */
 export const GrantsApart: Machine<GrantsApartConfig, GrantsApartState> = {
   kind: 'monitor',
   name: 'GrantsApart',
   module: 'ticket/properties/captures',
-  hash: '3bad47ab79a2edc631dddf0c81c0f933e103767d5f96643af8efa8823ad78f6f',
+  hash: $hashes['ticket/properties/captures.GrantsApart'],
   config: settingsOfGrantsApart.fields,
   phases: [],
   state: rulesOfGrantsApart.state,

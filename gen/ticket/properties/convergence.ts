@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Answered, AnsweredShape, type Result, type WriteTicket, WriteTicketShape } from '../../ticket/messages.ts'
 
 /**
@@ -37,10 +38,7 @@ import { type Answered, AnsweredShape, type Result, type WriteTicket, WriteTicke
 
 const file = 'spec/ticket/properties/convergence.mu'
 
-/**
- * From the simulation, when faults have ended long enough ago and the assumptions hold.
- * (spec/ticket/properties/convergence.mu:24)
- */
+/** From the simulation, when faults have ended long enough ago and the assumptions hold. */
 export type TicketSettled = Rec & {
   readonly kind: 'TicketSettled'
   readonly owners: SortedSet<NodeId | null>
@@ -64,15 +62,12 @@ export const TicketSettledShape: RecordShape = {
 const More$ = maker<Result>('kind')
 const Revoking$ = maker<Result>('kind')
 
-/** `owners` has the owner that each member names. (spec/ticket/properties/convergence.mu:18) */
+/** `owners` has the owner that each member names. */
 export function agreeOnOwner(owners: SortedSet<NodeId | null>): boolean {
   return size(owners) <= 1
 }
 
-/**
- * `able` are the sites that can run the service, and `serving` those that have the ticket in their cluster.
- * (spec/ticket/properties/convergence.mu:21)
- */
+/** `able` are the sites that can run the service, and `serving` those that have the ticket in their cluster. */
 export function isServed(inUse: boolean, able: SortedSet<NodeId>, serving: SortedSet<NodeId>): boolean {
   return !inUse || size(able) === 0 || meets(able, serving)
 }
@@ -109,7 +104,6 @@ function reactOfTicketConverges(name: string): Reaction<TicketConvergesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/convergence.mu:27 */
 function onTicketSettled(x: TicketConvergesWork, { owners, inUse, able, serving }: TicketSettled, node: NodeId): void {
   x.assert(0, 'agreedOnOwner', agreeOnOwner(owners))
   x.assert(1, 'servedSomewhere', isServed(inUse, able, serving))
@@ -133,12 +127,11 @@ const rulesOfTicketConverges: Rules<TicketConvergesConfig, TicketConvergesState>
   draft: (before, write) => produce<TicketConvergesState, Open<TicketConvergesState>>(before, write),
 }
 
-/** spec/ticket/properties/convergence.mu:26 */
 export const TicketConverges: Machine<TicketConvergesConfig, TicketConvergesState> = {
   kind: 'monitor',
   name: 'TicketConverges',
   module: 'ticket/properties/convergence',
-  hash: 'e213dda22f8687cc78baed11f64d8ac5e53e68c9ce6cb551ddc6d879bcaa4c4c',
+  hash: $hashes['ticket/properties/convergence.TicketConverges'],
   config: settingsOfTicketConverges.fields,
   phases: [],
   state: rulesOfTicketConverges.state,
@@ -195,7 +188,6 @@ function reactOfTicketUse(name: string): Reaction<TicketUseWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/convergence.mu:40 */
 function onAnswered(x: TicketUseWork, { result }: Answered, node: NodeId): void {
   const { state } = x
   if (x.asked(0, same(result, More$({ kind: 'More' })))) {
@@ -206,7 +198,6 @@ function onAnswered(x: TicketUseWork, { result }: Answered, node: NodeId): void 
   state.inUse = x.wrote(4, false)
 }
 
-/** spec/ticket/properties/convergence.mu:46 */
 function onWriteTicket(x: TicketUseWork, { granted }: WriteTicket, node: NodeId): void {
   const { state } = x
   if (x.asked(5, granted && state.requestedAt === node)) {
@@ -240,12 +231,12 @@ const rulesOfTicketUse: Rules<TicketUseConfig, TicketUseState> = {
   draft: (before, write) => produce<TicketUseState, Open<TicketUseState>>(before, write),
 }
 
-/** For models: whether the ticket is in use. (spec/ticket/properties/convergence.mu:34) */
+/** For models: whether the ticket is in use. */
 export const TicketUse: Machine<TicketUseConfig, TicketUseState> = {
   kind: 'monitor',
   name: 'TicketUse',
   module: 'ticket/properties/convergence',
-  hash: '9f94c56f1f0b0610cc15fd8f23273cbb753cf8dddb837061a8a29baa11083a24',
+  hash: $hashes['ticket/properties/convergence.TicketUse'],
   config: settingsOfTicketUse.fields,
   phases: [],
   state: rulesOfTicketUse.state,

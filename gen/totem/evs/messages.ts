@@ -14,7 +14,7 @@ import { type Mcasted, McastedShape, type Ring, RingShape } from '../../totem/ty
 const file = 'spec/totem/evs/messages.mu'
 const { itemAt } = partialOps(file)
 
-/** The reason for entering Gather, in the order of corosync's numbers. (spec/totem/evs/messages.mu:6) */
+/** The reason for entering Gather, in the order of corosync's numbers. */
 export type Cause =
   | 'ConsensusTimeout'
   | 'TokenLostInOperational'
@@ -32,12 +32,12 @@ export type Cause =
   | 'JoinInRecovery'
   | 'InterfaceUp'
 
-/** A retransmission request for one multicast. (spec/totem/evs/messages.mu:24) */
+/** A retransmission request for one multicast. */
 export type Missing = Rec & { readonly ring: Ring; readonly seq: number }
 
 /**
  * One member's entry in the commit token: its old ring, its aru and last delivered message there, and whether it has received all of
- * that ring's messages. (spec/totem/evs/messages.mu:27)
+ * that ring's messages.
  */
 export type Entry = Rec & {
   readonly oldRing: Ring
@@ -51,7 +51,6 @@ export type Entry = Rec & {
  * the member that set it below `seq`. `missing` lists the retransmission requests. `fcc` (flow control count) counts the messages
  * sent in the last rotation, and `backlog` those still queued. `moreOld` is corosync's `retrans_flg`: a member still has messages of
  * an old ring to retransmit. `hop` is corosync's `token_seq`, which rises each time that the token is forwarded.
- * (spec/totem/evs/messages.mu:33)
  */
 export type Token = Rec & {
   readonly kind: 'Token'
@@ -66,12 +65,11 @@ export type Token = Rec & {
   readonly moreOld: boolean
 }
 
-/** A numbered message. A retransmission is identical to the original. (spec/totem/evs/messages.mu:45) */
+/** A numbered message. A retransmission is identical to the original. */
 export type Mcast = Rec & { readonly kind: 'Mcast'; readonly of: Mcasted }
 
 /**
  * A proposed membership: the nodes that the sender knows (`proc`), and those among them that it considers failed.
- * (spec/totem/evs/messages.mu:47)
  */
 export type Join = Rec & {
   readonly kind: 'Join'
@@ -81,10 +79,7 @@ export type Join = Rec & {
   readonly leaving: boolean
 }
 
-/**
- * Travels twice around the new ring. `index` counts the members that have added their entry.
- * (spec/totem/evs/messages.mu:49)
- */
+/** Travels twice around the new ring. `index` counts the members that have added their entry. */
 export type CommitToken = Rec & {
   readonly kind: 'CommitToken'
   readonly ring: Ring
@@ -95,34 +90,23 @@ export type CommitToken = Rec & {
   readonly index: number
 }
 
-/** spec/totem/evs/messages.mu:50 */
 export type MergeDetect = Rec & { readonly kind: 'MergeDetect'; readonly ring: Ring }
 
-/** spec/totem/evs/messages.mu:51 */
 export type HoldCancel = Rec & { readonly kind: 'HoldCancel'; readonly ring: Ring }
 
-/**
- * The last token that this node forwarded, regular or commit, which it keeps for retransmission.
- * (spec/totem/evs/messages.mu:54)
- */
+/** The last token that this node forwarded, regular or commit, which it keeps for retransmission. */
 export type Saved =
   | Rec & { readonly kind: 'Nothing' }
   | Rec & { readonly kind: 'Ringing'; readonly token: Token }
   | Rec & { readonly kind: 'Forming'; readonly token: CommitToken; readonly next: NodeId }
 
-/** Output: the node has entered Gather. corosync logs the same event. (spec/totem/evs/messages.mu:57) */
+/** Output: the node has entered Gather. corosync logs the same event. */
 export type GatherEntered = Rec & { readonly kind: 'GatherEntered'; readonly cause: Cause }
 
-/**
- * Output: a counter of this ring has reached `renewAt`, so the node forms a new one.
- * (spec/totem/evs/messages.mu:59)
- */
+/** Output: a counter of this ring has reached `renewAt`, so the node forms a new one. */
 export type RingExhausted = Rec & { readonly kind: 'RingExhausted'; readonly ring: Ring }
 
-/**
- * Output: a message has received its sequence number. Monitors treat this as the send event.
- * (spec/totem/evs/messages.mu:61)
- */
+/** Output: a message has received its sequence number. Monitors treat this as the send event. */
 export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly of: Mcasted }
 
 export const CauseShape: EnumShape = {
@@ -264,7 +248,7 @@ export const SequencedShape: RecordShape = {
   fields: [{ name: 'of', shape: McastedShape }],
 }
 
-/** Returns the member that follows `n` on the ring. (spec/totem/evs/messages.mu:64) */
+/** Returns the member that follows `n` on the ring. */
 export function ringSuccessor(ring: List<NodeId>, n: NodeId): NodeId {
   return first(new List<NodeId>(ring.items.filter(m => m > n))) ?? itemAt(ring, 0, '64:93')
 }

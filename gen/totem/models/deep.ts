@@ -17,6 +17,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Say, SayShape } from '../../totem/models/evs-order.ts'
 import {
   type Body,
@@ -75,7 +76,6 @@ function react(name: string): Reaction<FreeTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/deep.mu:15 */
 function onSay(x: FreeTalkerWork): void {
   const { state } = x
   state.said = x.wrote(0, int(state.said + 1, '16:13'))
@@ -86,7 +86,6 @@ function onSay(x: FreeTalkerWork): void {
   }))
 }
 
-/** spec/totem/models/deep.mu:19 */
 function onInstalled(x: FreeTalkerWork, { ring }: Installed): void {
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
@@ -110,7 +109,7 @@ const rules: Rules<FreeTalkerConfig, FreeTalkerState> = {
   draft: (before, write) => produce<FreeTalkerState, Open<FreeTalkerState>>(before, write),
 }
 
-/** A service that multicasts on any ring, also in a partition. (spec/totem/models/deep.mu:11) */
+/** A service that multicasts on any ring, also in a partition. */
 export const FreeTalker: Machine<FreeTalkerConfig, FreeTalkerState, {
   hears: Say | Installed,
   emits: Send | SyncDone,
@@ -119,7 +118,7 @@ export const FreeTalker: Machine<FreeTalkerConfig, FreeTalkerState, {
   kind: 'machine',
   name: 'FreeTalker',
   module: 'totem/models/deep',
-  hash: '103945c07636d4631f29ef3c7905a9296d5352b0e6773e62709d98b354f99a95',
+  hash: $hashes['totem/models/deep.FreeTalker'],
   config: settings.fields,
   phases: [],
   state: rules.state,

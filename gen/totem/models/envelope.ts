@@ -35,6 +35,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Acquainted,
   AcquaintedShape,
@@ -68,7 +69,6 @@ import {
 const file = 'spec/totem/models/envelope.mu'
 const { int, itemAt, valueAt } = partialOps(file)
 
-/** spec/totem/models/envelope.mu:7 */
 export type Datagram = Rec & {
   readonly kind: 'Datagram'
   readonly sender: NodeId
@@ -76,13 +76,13 @@ export type Datagram = Rec & {
   readonly content: Content
 }
 
-/** The adversary forges a datagram that claims to come from this node. (spec/totem/models/envelope.mu:10) */
+/** The adversary forges a datagram that claims to come from this node. */
 export type Forge = Rec & { readonly kind: 'Forge'; readonly of: NodeId }
 
-/** Identifies one node's view of one peer. (spec/totem/models/envelope.mu:57) */
+/** Identifies one node's view of one peer. */
 export type Side = Rec & { readonly at: NodeId; readonly peer: NodeId }
 
-/** Input from the environment: this node has data for that peer. (spec/totem/models/envelope.mu:202) */
+/** Input from the environment: this node has data for that peer. */
 export type Insist = Rec & { readonly kind: 'Insist'; readonly peer: NodeId }
 
 export const DatagramShape: RecordShape = {
@@ -126,15 +126,11 @@ const Side$ = maker<Side>('at', 'peer')
 const Outgoing$ = maker<Outgoing>('kind', 'receiver')
 const Sealed$ = maker<Sealed>('key', 'sender', 'receiver', 'sending', 'receiving', 'counter')
 
-/**
- * Tests whether `a` belongs to the same sessions as `b`, under any key, and has at least its counter.
- * (spec/totem/models/envelope.mu:49)
- */
+/** Tests whether `a` belongs to the same sessions as `b`, under any key, and has at least its counter. */
 export function overtook(a: Sealed, b: Sealed): boolean {
   return a.counter >= b.counter && same(alter(a, { key: b.key, counter: b.counter }), b)
 }
 
-/** spec/totem/models/envelope.mu:51 */
 export function sealedIn(content: Content | null): Sealed | null {
   if (content !== null && content.kind === 'Data') {
     const { of: of2 } = content
@@ -180,7 +176,6 @@ function reactOfWiretap(name: string): Reaction<WiretapWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/envelope.mu:17 */
 function onGreet(x: WiretapWork, { key, receiver, session, challenge, answer }: Greet): void {
   const { config, self } = x
   const hello = Hello$({ kind: 'Hello', receiver, session, challenge, answer })
@@ -190,7 +185,6 @@ function onGreet(x: WiretapWork, { key, receiver, session, challenge, answer }: 
   )
 }
 
-/** spec/totem/models/envelope.mu:21 */
 function onSeal(x: WiretapWork, { of: of2 }: Seal): void {
   const { config, self } = x
   x.send(
@@ -199,12 +193,10 @@ function onSeal(x: WiretapWork, { of: of2 }: Seal): void {
   )
 }
 
-/** spec/totem/models/envelope.mu:24 */
 function onDatagram(x: WiretapWork, { sender, key, content }: Datagram): void {
   x.emit(Arrived$({ kind: 'Arrived', sender, key, content }))
 }
 
-/** spec/totem/models/envelope.mu:25 */
 function onForge(x: WiretapWork, { of: of2 }: Forge): void {
   x.emit(Arrived$({ kind: 'Arrived', sender: of2, key: 1, content: Data$({ kind: 'Data', of: null }) }))
 }
@@ -226,10 +218,7 @@ const rulesOfWiretap: Rules<WiretapConfig, WiretapState> = {
   draft: (before, write) => produce<WiretapState, Open<WiretapState>>(before, write),
 }
 
-/**
- * The network. Each datagram goes to its receiver, and to the `others` to which the adversary copies it.
- * (spec/totem/models/envelope.mu:13)
- */
+/** The network. Each datagram goes to its receiver, and to the `others` to which the adversary copies it. */
 export const Wiretap: Machine<WiretapConfig, WiretapState, {
   hears: Greet | Seal | Forge,
   emits: Arrived,
@@ -238,7 +227,7 @@ export const Wiretap: Machine<WiretapConfig, WiretapState, {
   kind: 'machine',
   name: 'Wiretap',
   module: 'totem/models/envelope',
-  hash: 'b3c991f1c662390ac596fc0b1c4afdd4bb013f66edc62c42cc1aecc42ea2fa15',
+  hash: $hashes['totem/models/envelope.Wiretap'],
   config: settingsOfWiretap.fields,
   phases: [],
   state: rulesOfWiretap.state,
@@ -293,7 +282,6 @@ function reactOfChance(name: string): Reaction<ChanceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/envelope.mu:38 */
 function onDraw(x: ChanceWork, { purpose }: Draw): void {
   const { config, self, state } = x
   // the model's random numbers are used up
@@ -331,13 +319,13 @@ const rulesOfChance: Rules<ChanceConfig, ChanceState> = {
 
 /**
  * The random number generator. It never repeats a number, even across restarts. A node that has used up its numbers sends no new
- * challenges. (spec/totem/models/envelope.mu:30)
+ * challenges.
  */
 export const Chance: Machine<ChanceConfig, ChanceState, { hears: Draw, emits: Drawn, messages: never }> = {
   kind: 'machine',
   name: 'Chance',
   module: 'totem/models/envelope',
-  hash: 'dca1f31f1be2a73de6acce9de466f24d52242cb641ca57810b7413bae467de54',
+  hash: $hashes['totem/models/envelope.Chance'],
   config: settingsOfChance.fields,
   phases: [],
   state: rulesOfChance.state,
@@ -411,7 +399,6 @@ function reactOfPromises(name: string): Reaction<PromisesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/envelope.mu:72 */
 function onDrawn(x: PromisesWork, { purpose, value }: Drawn, node: NodeId): void {
   const { state } = x
   if (x.asked(0, purpose.kind === 'Session')) {
@@ -419,13 +406,11 @@ function onDrawn(x: PromisesWork, { purpose, value }: Drawn, node: NodeId): void
   }
 }
 
-/** spec/totem/models/envelope.mu:75 */
 function onCrash(x: PromisesWork, node: NodeId): void {
   const { state } = x
   state.known = x.wrote(2, keepPairs(state.known, (s, n) => s.at !== node))
 }
 
-/** spec/totem/models/envelope.mu:77 */
 function onAcquainted(x: PromisesWork, { peer, session }: Acquainted, node: NodeId): void {
   const { state } = x
   const all = get(state.lives, peer) ?? List.of<string>()
@@ -435,21 +420,18 @@ function onAcquainted(x: PromisesWork, { peer, session }: Acquainted, node: Node
   state.known = x.wrote(5, put(state.known, side, session))
 }
 
-/** spec/totem/models/envelope.mu:89 */
 function onSealOfPromises(x: PromisesWork, { of: of2 }: Seal, node: NodeId): void {
   const { state } = x
   x.assert(6, 'counterOnce', !has(state.sealed, of2))
   state.sealed = x.wrote(7, union(state.sealed, setOf<Sealed>([of2])))
 }
 
-/** spec/totem/models/envelope.mu:95 */
 function onArrived(x: PromisesWork, { content }: Arrived, node: NodeId): void {
   const { state } = x
   x.assert(8, 'decided', !has(state.arrived, node))
   state.arrived = x.wrote(9, put(state.arrived, node, content))
 }
 
-/** spec/totem/models/envelope.mu:99 */
 function onAdmitted(x: PromisesWork, { of: of2 }: Admitted, node: NodeId): void {
   const { state } = x
   x.assert(10, 'authentic', has(state.sealed, of2) && of2.receiver === node)
@@ -460,7 +442,6 @@ function onAdmitted(x: PromisesWork, { of: of2 }: Admitted, node: NodeId): void 
   state.arrived = x.wrote(15, dropKeys(state.arrived, setOf<NodeId>([node])))
 }
 
-/** spec/totem/models/envelope.mu:108 */
 function onDropped(x: PromisesWork, { reason }: Dropped, node: NodeId): void {
   const { state } = x
   const of2 = sealedIn(get(state.arrived, node))
@@ -479,7 +460,6 @@ function onDropped(x: PromisesWork, { reason }: Dropped, node: NodeId): void {
   state.arrived = x.wrote(19, dropKeys(state.arrived, setOf<NodeId>([node])))
 }
 
-/** spec/totem/models/envelope.mu:119 */
 function onGreetOfPromises(x: PromisesWork, { receiver }: Greet, node: NodeId): void {
   x.assert(20, 'toOthers', receiver !== node)
 }
@@ -531,12 +511,12 @@ const rulesOfPromises: Rules<PromisesConfig, PromisesState> = {
   draft: (before, write) => produce<PromisesState, Open<PromisesState>>(before, write),
 }
 
-/** The safety properties of encrypted datagrams. (spec/totem/models/envelope.mu:60) */
+/** The safety properties of encrypted datagrams. */
 export const Promises: Machine<PromisesConfig, PromisesState> = {
   kind: 'monitor',
   name: 'Promises',
   module: 'totem/models/envelope',
-  hash: '096b2421e89a9869040986a076002a273b28f821e05cf1dbc5cd7ffe4b7293b4',
+  hash: $hashes['totem/models/envelope.Promises'],
   config: settingsOfPromises.fields,
   phases: [],
   state: rulesOfPromises.state,
@@ -598,7 +578,6 @@ function reactOfPatience(name: string): Reaction<PatienceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/envelope.mu:127 */
 function onGreetOfPatience(x: PatienceWork, { receiver, answer }: Greet, node: NodeId): void {
   const { state } = x
   if (x.asked(0, answer === null)) {
@@ -607,7 +586,6 @@ function onGreetOfPatience(x: PatienceWork, { receiver, answer }: Greet, node: N
   }
 }
 
-/** spec/totem/models/envelope.mu:133 */
 function onCrashOfPatience(x: PatienceWork, node: NodeId): void {
   const { state } = x
   state.greeted = x.wrote(3, only(state.greeted, s => s.at !== node))
@@ -635,15 +613,12 @@ const rulesOfPatience: Rules<PatienceConfig, PatienceState> = {
   draft: (before, write) => produce<PatienceState, Open<PatienceState>>(before, write),
 }
 
-/**
- * While no timer fires, each incarnation sends at most one unsolicited `Hello` to each peer.
- * (spec/totem/models/envelope.mu:123)
- */
+/** While no timer fires, each incarnation sends at most one unsolicited `Hello` to each peer. */
 export const Patience: Machine<PatienceConfig, PatienceState> = {
   kind: 'monitor',
   name: 'Patience',
   module: 'totem/models/envelope',
-  hash: 'a65c078a4ad92f8a47c5289f2e1091b49464e489267c9da792ef41b8e8c69f7a',
+  hash: $hashes['totem/models/envelope.Patience'],
   config: settingsOfPatience.fields,
   phases: [],
   state: rulesOfPatience.state,
@@ -700,7 +675,6 @@ function reactOfInsistent(name: string): Reaction<InsistentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/envelope.mu:211 */
 function onInsist(x: InsistentWork, { peer }: Insist): void {
   const { self, state } = x
   const theirs = get(state.known, peer)
@@ -712,7 +686,6 @@ function onInsist(x: InsistentWork, { peer }: Insist): void {
   }
 }
 
-/** spec/totem/models/envelope.mu:220 */
 function onDrawnOfInsistent(x: InsistentWork, { purpose, value }: Drawn): void {
   const { state } = x
   if (x.asked(0, purpose.kind === 'Session')) {
@@ -720,7 +693,6 @@ function onDrawnOfInsistent(x: InsistentWork, { purpose, value }: Drawn): void {
   }
 }
 
-/** spec/totem/models/envelope.mu:223 */
 function onAcquaintedOfInsistent(x: InsistentWork, { peer, session: theirs }: Acquainted): void {
   const { state } = x
   state.known = x.wrote(2, put(state.known, peer, theirs))
@@ -750,7 +722,7 @@ const rulesOfInsistent: Rules<InsistentConfig, InsistentState> = {
 
 /**
  * An application that always has more data, whether or not the peer's session is proved. Its datagrams have a counter that no window
- * admits, which keeps them identical and the state space finite. (spec/totem/models/envelope.mu:206)
+ * admits, which keeps them identical and the state space finite.
  */
 export const Insistent: Machine<InsistentConfig, InsistentState, {
   hears: Insist | Drawn | Acquainted,
@@ -760,7 +732,7 @@ export const Insistent: Machine<InsistentConfig, InsistentState, {
   kind: 'machine',
   name: 'Insistent',
   module: 'totem/models/envelope',
-  hash: '0e2eaa41e6bc2d077d2e6594d77e023cfdbca8128d87c742df57d847bdaa999d',
+  hash: $hashes['totem/models/envelope.Insistent'],
   config: settingsOfInsistent.fields,
   phases: [],
   state: rulesOfInsistent.state,

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type CommitToken, CommitTokenShape, type Entry, type Join, JoinShape } from '../../totem/evs/messages.ts'
 import type { Ring } from '../../totem/types.ts'
 
@@ -62,7 +63,6 @@ function reactOfAccuser(name: string): Reaction<AccuserWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-interrupted.mu:10 */
 function onStart(x: AccuserWork): void {
   x.send(
     Join$({ kind: 'Join', proc: setOf<NodeId>([1, 2, 3]), failed: setOf<NodeId>([1]), ringSeq: 1, leaving: false }),
@@ -85,12 +85,12 @@ const rulesOfAccuser: Rules<AccuserConfig, AccuserState> = {
   draft: (before, write) => produce<AccuserState, Open<AccuserState>>(before, write),
 }
 
-/** Lists node 1 as failed, which answers in kind. (spec/totem/models/evs-interrupted.mu:9) */
+/** Lists node 1 as failed, which answers in kind. */
 export const Accuser: Machine<AccuserConfig, AccuserState, { hears: never, emits: never, messages: Join }> = {
   kind: 'machine',
   name: 'Accuser',
   module: 'totem/models/evs-interrupted',
-  hash: '03aa81037d8926b16516651a8d2f92d776512dbe25046e28d4d905e4549e9d35',
+  hash: $hashes['totem/models/evs-interrupted.Accuser'],
   config: settingsOfAccuser.fields,
   phases: [],
   state: rulesOfAccuser.state,
@@ -144,7 +144,6 @@ function reactOfHastyMember(name: string): Reaction<HastyMemberWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-interrupted.mu:20 */
 function onJoin(x: HastyMemberWork, join: Join, peer: NodeId): void {
   const { state } = x
   if (x.asked(0, join.ringSeq > 1)) {
@@ -154,7 +153,6 @@ function onJoin(x: HastyMemberWork, join: Join, peer: NodeId): void {
   }
 }
 
-/** spec/totem/models/evs-interrupted.mu:27 */
 function onCommitToken(x: HastyMemberWork, c: CommitToken, peer: NodeId): void {
   const { self } = x
   if (!x.asked(3, c.index === 1)) return x.refuse(3) // the token is on its second rotation
@@ -194,10 +192,7 @@ const rulesOfHastyMember: Rules<HastyMemberConfig, HastyMemberState> = {
   draft: (before, write) => produce<HastyMemberState, Open<HastyMemberState>>(before, write),
 }
 
-/**
- * Agrees to a ring without node 3, and then behaves as if it had installed that ring and heard from node 3.
- * (spec/totem/models/evs-interrupted.mu:15)
- */
+/** Agrees to a ring without node 3, and then behaves as if it had installed that ring and heard from node 3. */
 export const HastyMember: Machine<HastyMemberConfig, HastyMemberState, {
   hears: never,
   emits: never,
@@ -206,7 +201,7 @@ export const HastyMember: Machine<HastyMemberConfig, HastyMemberState, {
   kind: 'machine',
   name: 'HastyMember',
   module: 'totem/models/evs-interrupted',
-  hash: 'd5ed2eebfbcbc13ea3b412fce734cbb34d8a5782f369b3139aab4dbfce481e1a',
+  hash: $hashes['totem/models/evs-interrupted.HastyMember'],
   config: settingsOfHastyMember.fields,
   phases: [],
   state: rulesOfHastyMember.state,

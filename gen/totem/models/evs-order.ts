@@ -34,6 +34,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Sequenced, SequencedShape } from '../../totem/evs/messages.ts'
 import {
   type Body,
@@ -62,18 +63,17 @@ import {
 const file = 'spec/totem/models/evs-order.mu'
 const { int } = partialOps(file)
 
-/** Input from the environment: this node multicasts a message. (spec/totem/models/evs-order.mu:11) */
+/** Input from the environment: this node multicasts a message. */
 export type Say = Rec & { readonly kind: 'Say' }
 
-/** Identifies a message by its ring and sequence number. (spec/totem/models/evs-order.mu:34) */
+/** Identifies a message by its ring and sequence number. */
 export type Place = Rec & { readonly ring: Ring; readonly seq: number }
 
-/** Two regular configurations with a transitional one between them. (spec/totem/models/evs-order.mu:36) */
+/** Two regular configurations with a transitional one between them. */
 export type Passage = Rec & { readonly old: Ring; readonly came: SortedSet<NodeId>; readonly new: Ring }
 
 /**
  * The delivered messages. The first `regular` of them belong to the regular configuration, and the rest to the transitional one.
- * (spec/totem/models/evs-order.mu:38)
  */
 export type Heard = Rec & { readonly all: List<Place>; readonly regular: number }
 
@@ -153,7 +153,6 @@ function reactOfTalker(name: string): Reaction<TalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-order.mu:22 */
 function onSay(x: TalkerWork): void {
   const { state } = x
   if (!x.asked(0, state.together)) return x.refuse(0) // it waits for the others
@@ -165,7 +164,6 @@ function onSay(x: TalkerWork): void {
   }))
 }
 
-/** spec/totem/models/evs-order.mu:27 */
 function onInstalled(x: TalkerWork, { ring, members }: Installed): void {
   const { config, state } = x
   state.together = x.wrote(2, same(members, config.all))
@@ -196,10 +194,7 @@ const rulesOfTalker: Rules<TalkerConfig, TalkerState> = {
   draft: (before, write) => produce<TalkerState, Open<TalkerState>>(before, write),
 }
 
-/**
- * A service that multicasts on request once its ring has all members. It has no state to synchronise.
- * (spec/totem/models/evs-order.mu:14)
- */
+/** A service that multicasts on request once its ring has all members. It has no state to synchronise. */
 export const Talker: Machine<TalkerConfig, TalkerState, {
   hears: Say | Installed,
   emits: Send | SyncDone,
@@ -208,7 +203,7 @@ export const Talker: Machine<TalkerConfig, TalkerState, {
   kind: 'machine',
   name: 'Talker',
   module: 'totem/models/evs-order',
-  hash: 'dcf640f8edc1d9b1fa632163e60bc1f5324e71051f8f6a02398fc0d2c583ee19',
+  hash: $hashes['totem/models/evs-order.Talker'],
   config: settingsOfTalker.fields,
   phases: [],
   state: rulesOfTalker.state,
@@ -287,7 +282,6 @@ function reactOfExtendedSynchrony(name: string): Reaction<ExtendedSynchronyWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-order.mu:56 */
 function onSequenced(x: ExtendedSynchronyWork, { of: of2 }: Sequenced, node: NodeId): void {
   const { state } = x
   const place = Place$({ ring: of2.ring, seq: of2.seq })
@@ -295,7 +289,6 @@ function onSequenced(x: ExtendedSynchronyWork, { of: of2 }: Sequenced, node: Nod
   state.placed = x.wrote(1, put(state.placed, place, of2))
 }
 
-/** spec/totem/models/evs-order.mu:62 */
 function onDelivered(x: ExtendedSynchronyWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
   const place = Place$({ ring: of2.ring, seq: of2.seq })
@@ -318,14 +311,12 @@ function onDelivered(x: ExtendedSynchronyWork, { of: of2 }: Delivered, node: Nod
   }
 }
 
-/** spec/totem/models/evs-order.mu:77 */
 function onMoved(x: ExtendedSynchronyWork, { members }: Moved, node: NodeId): void {
   const { state } = x
   state.came = x.wrote(10, put(state.came, node, members))
   state.regularly = x.wrote(11, put(state.regularly, node, size(get(state.told, node) ?? List.of<Place>())))
 }
 
-/** spec/totem/models/evs-order.mu:82 */
 function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
   const before2 = get(state.told, node) ?? List.of<Place>()
@@ -363,7 +354,6 @@ function onInstalledOfExtendedSynchrony(x: ExtendedSynchronyWork, { ring, member
   state.safely = x.wrote(24, only(state.safely, p6 => has(rings, p6.ring)))
 }
 
-/** spec/totem/models/evs-order.mu:111 */
 function onCrash(x: ExtendedSynchronyWork, node: NodeId): void {
   const { state } = x
   state.regular = x.wrote(25, dropKeys(state.regular, setOf<NodeId>([node])))
@@ -433,12 +423,11 @@ const rulesOfExtendedSynchrony: Rules<ExtendedSynchronyConfig, ExtendedSynchrony
   draft: (before, write) => produce<ExtendedSynchronyState, Open<ExtendedSynchronyState>>(before, write),
 }
 
-/** spec/totem/models/evs-order.mu:40 */
 export const ExtendedSynchrony: Machine<ExtendedSynchronyConfig, ExtendedSynchronyState> = {
   kind: 'monitor',
   name: 'ExtendedSynchrony',
   module: 'totem/models/evs-order',
-  hash: 'efb2bdba070147974aa59453e6ed9449671187b8570381294fea0112b319c2fa',
+  hash: $hashes['totem/models/evs-order.ExtendedSynchrony'],
   config: settingsOfExtendedSynchrony.fields,
   phases: [],
   state: rulesOfExtendedSynchrony.state,
@@ -493,7 +482,6 @@ function reactOfLateTalker(name: string): Reaction<LateTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-order.mu:209 */
 function onInstalledOfLateTalker(x: LateTalkerWork, { ring }: Installed): void {
   x.emit(Send$({
     kind: 'Send',
@@ -520,7 +508,6 @@ const rulesOfLateTalker: Rules<LateTalkerConfig, LateTalkerState> = {
 
 /**
  * A service that multicasts in the last moment of the synchronisation, as votequorum does when a quorum device registers then.
- * (spec/totem/models/evs-order.mu:208)
  */
 export const LateTalker: Machine<LateTalkerConfig, LateTalkerState, {
   hears: Installed,
@@ -530,7 +517,7 @@ export const LateTalker: Machine<LateTalkerConfig, LateTalkerState, {
   kind: 'machine',
   name: 'LateTalker',
   module: 'totem/models/evs-order',
-  hash: 'a53e301d3bb63521effbc77021d172e2cfa1ea4e339ec4d94e3d375642ff147c',
+  hash: $hashes['totem/models/evs-order.LateTalker'],
   config: settingsOfLateTalker.fields,
   phases: [],
   state: rulesOfLateTalker.state,

@@ -17,6 +17,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { List, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type CommitToken,
   CommitTokenShape,
@@ -82,12 +83,10 @@ function react(name: string): Reaction<ResenderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-recovery.mu:13 */
 function onJoin(x: ResenderWork, join: Join, peer: NodeId): void {
   x.send(alter(join, { proc: setOf<NodeId>([1, 2]) }), peer)
 }
 
-/** spec/totem/models/evs-recovery.mu:14 */
 function onCommitToken(x: ResenderWork, c: CommitToken, peer: NodeId): void {
   const { self } = x
   const mine = Entry$({ oldRing: Ring$({ rep: self, seq: 1 }), aru: 0, delivered: 0, received: true })
@@ -97,7 +96,6 @@ function onCommitToken(x: ResenderWork, c: CommitToken, peer: NodeId): void {
   )
 }
 
-/** spec/totem/models/evs-recovery.mu:18 */
 function onToken(x: ResenderWork, t: Token, peer: NodeId): void {
   const { config, self } = x
   const old = Mcasted$({
@@ -132,10 +130,7 @@ const rules: Rules<ResenderConfig, ResenderState> = {
   draft: (before, write) => produce<ResenderState, Open<ResenderState>>(before, write),
 }
 
-/**
- * Agrees to a ring, and multicasts its message 1 at every visit of the token.
- * (spec/totem/models/evs-recovery.mu:8)
- */
+/** Agrees to a ring, and multicasts its message 1 at every visit of the token. */
 export const Resender: Machine<ResenderConfig, ResenderState, {
   hears: never,
   emits: never,
@@ -144,7 +139,7 @@ export const Resender: Machine<ResenderConfig, ResenderState, {
   kind: 'machine',
   name: 'Resender',
   module: 'totem/models/evs-recovery',
-  hash: 'c8722b5bd67acb200e8cff02a0e2b201c2c47519262c2284d7fc12e36a0cb15e',
+  hash: $hashes['totem/models/evs-recovery.Resender'],
   config: settings.fields,
   phases: [],
   state: rules.state,

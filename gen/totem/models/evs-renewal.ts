@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Say, SayShape } from '../../totem/models/evs-order.ts'
 
 /**
@@ -27,10 +28,7 @@ import { type Say, SayShape } from '../../totem/models/evs-order.ts'
 const file = 'spec/totem/models/evs-renewal.mu'
 const { range } = partialOps(file)
 
-/**
- * Input from the environment: this node multicasts more messages than a ring can number.
- * (spec/totem/models/evs-renewal.mu:34)
- */
+/** Input from the environment: this node multicasts more messages than a ring can number. */
 export type Flood = Rec & { readonly kind: 'Flood' }
 
 export const FloodShape: RecordShape = { kind: 'record', name: 'Flood', tag: true, fields: [] }
@@ -69,7 +67,6 @@ function react(name: string): Reaction<FlooderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-renewal.mu:37 */
 function onFlood(x: FlooderWork): void {
   for (const _ of range(1, 30, '38:14').items) {
     x.emit(Say$({ kind: 'Say' }))
@@ -91,12 +88,11 @@ const rules: Rules<FlooderConfig, FlooderState> = {
   draft: (before, write) => produce<FlooderState, Open<FlooderState>>(before, write),
 }
 
-/** spec/totem/models/evs-renewal.mu:36 */
 export const Flooder: Machine<FlooderConfig, FlooderState, { hears: Flood, emits: Say, messages: never }> = {
   kind: 'machine',
   name: 'Flooder',
   module: 'totem/models/evs-renewal',
-  hash: '9fd2063a3f9e34bd8dc3f1c5cc2a83b1686a9c3c2054535a6f6ab302e1ac5061',
+  hash: $hashes['totem/models/evs-renewal.Flooder'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import { type Installed, InstalledShape, type Ring, RingShape } from '../../totem/types.ts'
@@ -25,10 +26,7 @@ import { type Installed, InstalledShape, type Ring, RingShape } from '../../tote
 
 const file = 'spec/totem/models/evs.mu'
 
-/**
- * From `muster conform`: the node starts without its persistent state, or with an older copy of it.
- * (spec/totem/models/evs.mu:9)
- */
+/** From `muster conform`: the node starts without its persistent state, or with an older copy of it. */
 export type StateLost = Rec & { readonly kind: 'StateLost' }
 
 export const StateLostShape: RecordShape = { kind: 'record', name: 'StateLost', tag: true, fields: [] }
@@ -73,7 +71,6 @@ function reactOfRingIds(name: string): Reaction<RingIdsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs.mu:17 */
 function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(0, 'sameMembers', same(get(state.members, ring) ?? installed, installed))
@@ -82,14 +79,13 @@ function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, no
   state.last = x.wrote(3, put(state.last, node, ring.seq))
 }
 
-/** Both properties depend on the stored ring sequence number. (spec/totem/models/evs.mu:24) */
+/** Both properties depend on the stored ring sequence number. */
 function onStateLost(x: RingIdsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(4, dropKeys(state.last, setOf<NodeId>([node])))
   state.members = x.wrote(5, keepPairs(state.members, (ring, nodes) => ring.rep !== node))
 }
 
-/** spec/totem/models/evs.mu:28 */
 function onUnrecorded(x: RingIdsWork, node: NodeId): void {
   x.ignore('both properties hold of any selection of rings')
 }
@@ -125,13 +121,12 @@ const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
 
 /**
  * A ring id is created once and has one set of members. A node's ring sequence numbers rise, even across crashes.
- * (spec/totem/models/evs.mu:12)
  */
 export const RingIds: Machine<RingIdsConfig, RingIdsState> = {
   kind: 'monitor',
   name: 'RingIds',
   module: 'totem/models/evs',
-  hash: '3c5c93c63475f2b96567f9907ac4e3922101f926a754143ed6fb760dd0e7a56c',
+  hash: $hashes['totem/models/evs.RingIds'],
   config: settingsOfRingIds.fields,
   phases: [],
   state: rulesOfRingIds.state,
@@ -191,14 +186,12 @@ function reactOfKept(name: string): Reaction<KeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs.mu:95 */
 function onInstalledOfKept(x: KeptWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(2, put(state.rings, node, ring))
   state.members = x.wrote(3, put(state.members, node, installed))
 }
 
-/** spec/totem/models/evs.mu:99 */
 function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(4, union(state.all, setOf<NodeId>([node])))
@@ -214,12 +207,10 @@ function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): v
   forget(x, node)
 }
 
-/** spec/totem/models/evs.mu:105 */
 function onCrash(x: KeptWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** spec/totem/models/evs.mu:106 */
 function forget(x: KeptWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -256,15 +247,12 @@ const rulesOfKept: Rules<KeptConfig, KeptState> = {
   draft: (before, write) => produce<KeptState, Open<KeptState>>(before, write),
 }
 
-/**
- * Once all nodes have installed the same ring, no join makes one leave it, since any such join is stale.
- * (spec/totem/models/evs.mu:89)
- */
+/** Once all nodes have installed the same ring, no join makes one leave it, since any such join is stale. */
 export const Kept: Machine<KeptConfig, KeptState> = {
   kind: 'monitor',
   name: 'Kept',
   module: 'totem/models/evs',
-  hash: '0c4822ce8a6b7df1d038b88938621c8e9640060f7f4c6f642f417ea4b2ac49f1',
+  hash: $hashes['totem/models/evs.Kept'],
   config: settingsOfKept.fields,
   phases: [],
   state: rulesOfKept.state,

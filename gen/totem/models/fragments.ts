@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { List, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Say, SayShape } from '../../totem/models/evs-order.ts'
 import {
   type Deliver,
@@ -96,20 +97,17 @@ function react(name: string): Reaction<CorrespondentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/fragments.mu:20 */
 function onTransitional(x: CorrespondentWork, { members }: Transitional): void {
   const { state } = x
   state.parted = x.wrote(0, state.parted || state.together && size(members) === 1)
 }
 
-/** spec/totem/models/fragments.mu:21 */
 function onRegular(x: CorrespondentWork, { ring, members }: Regular): void {
   const { state } = x
   state.together = x.wrote(1, size(members) === 2)
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
 
-/** spec/totem/models/fragments.mu:25 */
 function onSay(x: CorrespondentWork): void {
   const { state } = x
   if (!x.asked(2, state.together && !state.parted)) return x.refuse(2) // it waits for the other node
@@ -119,7 +117,6 @@ function onSay(x: CorrespondentWork): void {
   }
 }
 
-/** spec/totem/models/fragments.mu:30 */
 function onDeliver(x: CorrespondentWork, { payload }: Deliver): void {
   const { state } = x
   state.read = x.wrote(4, append(state.read, payload))
@@ -151,7 +148,6 @@ const rules: Rules<CorrespondentConfig, CorrespondentState> = {
   draft: (before, write) => produce<CorrespondentState, Open<CorrespondentState>>(before, write),
 }
 
-/** spec/totem/models/fragments.mu:12 */
 export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   hears: Transitional | Regular | Say | Deliver,
   emits: SyncDone | Multicast,
@@ -160,7 +156,7 @@ export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   kind: 'machine',
   name: 'Correspondent',
   module: 'totem/models/fragments',
-  hash: '5d0fc927634ef06769493219dd4d44cfa92b5131d26a82c28722d140567f142e',
+  hash: $hashes['totem/models/fragments.Correspondent'],
   config: settings.fields,
   phases: [],
   state: rules.state,

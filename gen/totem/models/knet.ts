@@ -30,6 +30,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Accepted,
   AcceptedShape,
@@ -80,7 +81,6 @@ import {
 const file = 'spec/totem/models/knet.mu'
 const { int, max } = partialOps(file)
 
-/** spec/totem/models/knet.mu:8 */
 export type KnetPing = Rec & {
   readonly kind: 'KnetPing'
   readonly link: number
@@ -88,10 +88,8 @@ export type KnetPing = Rec & {
   readonly seq: number
 }
 
-/** spec/totem/models/knet.mu:9 */
 export type KnetPong = Rec & { readonly kind: 'KnetPong'; readonly link: number; readonly stamp: number }
 
-/** spec/totem/models/knet.mu:10 */
 export type KnetData = Rec & {
   readonly kind: 'KnetData'
   readonly link: number
@@ -99,43 +97,29 @@ export type KnetData = Rec & {
   readonly id: number
 }
 
-/** spec/totem/models/knet.mu:12 */
 export type Utter = Rec & { readonly kind: 'Utter' }
 
-/** spec/totem/models/knet.mu:13 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly link: number }
 
-/** spec/totem/models/knet.mu:14 */
 export type Replug = Rec & { readonly kind: 'Replug'; readonly link: number }
 
-/** spec/totem/models/knet.mu:15 */
 export type Plugged = Rec & { readonly kind: 'Plugged' }
 
-/**
- * `Uttered`: a message was sent over this many working links. `Reached`: a copy has arrived at the other node.
- * (spec/totem/models/knet.mu:17)
- */
+/** `Uttered`: a message was sent over this many working links. `Reached`: a copy has arrived at the other node. */
 export type Uttered = Rec & { readonly kind: 'Uttered'; readonly copies: number }
 
-/** spec/totem/models/knet.mu:18 */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly id: number }
 
-/** spec/totem/models/knet.mu:301 */
 export type KnetProbe = Rec & { readonly kind: 'KnetProbe'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:302 */
 export type KnetProbeReply = Rec & { readonly kind: 'KnetProbeReply'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:303 */
 export type Narrow = Rec & { readonly kind: 'Narrow'; readonly bytes: number }
 
-/** spec/totem/models/knet.mu:347 */
 export type KnetSealed = Rec & { readonly kind: 'KnetSealed'; readonly generation: number; readonly spare: boolean }
 
-/** spec/totem/models/knet.mu:348 */
 export type ReadKey = Rec & { readonly kind: 'ReadKey' }
 
-/** spec/totem/models/knet.mu:349 */
 export type Unopened = Rec & { readonly kind: 'Unopened' }
 
 export const KnetPingShape: RecordShape = {
@@ -317,14 +301,12 @@ function reactOfCables(name: string): Reaction<CablesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:31 */
 function onUnplug(x: CablesWork, { link }: Unplug): void {
   const { state } = x
   state.unplugged = x.wrote(0, union(state.unplugged, setOf<number>([link])))
   state.pings = x.wrote(1, dropKeys(state.pings, setOf<number>([link])))
 }
 
-/** spec/totem/models/knet.mu:35 */
 function onReplug(x: CablesWork, { link }: Replug): void {
   const { state } = x
   if (!x.asked(2, has(state.unplugged, link))) return x.refuse(2) // plugged in
@@ -332,12 +314,10 @@ function onReplug(x: CablesWork, { link }: Replug): void {
   x.emit(Plugged$({ kind: 'Plugged' }))
 }
 
-/** spec/totem/models/knet.mu:41 */
 function onUtter(x: CablesWork): void {
   x.emit(Submit$({ kind: 'Submit', receivers: setOf<NodeId>([2]) }))
 }
 
-/** spec/totem/models/knet.mu:42 */
 function onCarry(x: CablesWork, { seq, paths }: Carry): void {
   const { state } = x
   if (!x.asked(4, size(paths) !== 0)) return x.refuse(4) // no link is up
@@ -349,7 +329,6 @@ function onCarry(x: CablesWork, { seq, paths }: Carry): void {
   x.emit(Uttered$({ kind: 'Uttered', copies: size(working) }))
 }
 
-/** spec/totem/models/knet.mu:49 */
 function onSendPing(x: CablesWork, { path, stamp, seq }: SendPing): void {
   const { state } = x
   if (!x.asked(6, !has(state.unplugged, path.link))) return x.refuse(6) // unplugged
@@ -358,24 +337,20 @@ function onSendPing(x: CablesWork, { path, stamp, seq }: SendPing): void {
   x.send(KnetPing$({ kind: 'KnetPing', link: path.link, stamp, seq }), path.peer)
 }
 
-/** spec/totem/models/knet.mu:54 */
 function onSendPong(x: CablesWork, { path, stamp }: SendPong): void {
   x.send(KnetPong$({ kind: 'KnetPong', link: path.link, stamp }), path.peer)
 }
 
-/** spec/totem/models/knet.mu:56 */
 function onKnetPing(x: CablesWork, { link, stamp, seq }: KnetPing, peer: NodeId): void {
   const { state } = x
   if (!x.asked(8, !has(state.unplugged, link))) return x.refuse(8) // unplugged
   x.emit(GotPing$({ kind: 'GotPing', path: Path$({ peer, link }), stamp, seq }))
 }
 
-/** spec/totem/models/knet.mu:60 */
 function onKnetPong(x: CablesWork, { link, stamp }: KnetPong, peer: NodeId): void {
   x.emit(GotPong$({ kind: 'GotPong', path: Path$({ peer, link }), stamp }))
 }
 
-/** spec/totem/models/knet.mu:61 */
 function onKnetData(x: CablesWork, { link, seq, id }: KnetData, peer: NodeId): void {
   x.emit(Reached$({ kind: 'Reached', id }))
   x.emit(GotData$({ kind: 'GotData', path: Path$({ peer, link }), seq }))
@@ -410,7 +385,7 @@ const rulesOfCables: Rules<CablesConfig, CablesState> = {
   draft: (before, write) => produce<CablesState, Open<CablesState>>(before, write),
 }
 
-/** Models the host and its cables. It converts signals to datagrams and back. (spec/totem/models/knet.mu:21) */
+/** Models the host and its cables. It converts signals to datagrams and back. */
 export const Cables: Machine<CablesConfig, CablesState, {
   hears: Unplug | Replug | Utter | Carry | SendPing | SendPong,
   emits: Plugged | Submit | Uttered | GotPing | GotPong | Reached | GotData,
@@ -419,7 +394,7 @@ export const Cables: Machine<CablesConfig, CablesState, {
   kind: 'machine',
   name: 'Cables',
   module: 'totem/models/knet',
-  hash: '8be1c1b45c087c3296ff415da2525bd3083dda3341a6beaf68cc8bc0de6f2957',
+  hash: $hashes['totem/models/knet.Cables'],
   config: settingsOfCables.fields,
   phases: [],
   state: rulesOfCables.state,
@@ -502,7 +477,6 @@ function reactOfDeliveries(name: string): Reaction<DeliveriesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:83 */
 function onUttered(x: DeliveriesWork, { copies }: Uttered, node: NodeId): void {
   const { state } = x
   state.told = x.wrote(0, false)
@@ -511,7 +485,6 @@ function onUttered(x: DeliveriesWork, { copies }: Uttered, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:87 */
 function onGotPing(x: DeliveriesWork, { seq }: GotPing, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 2 && seq !== 0)) {
@@ -519,7 +492,6 @@ function onGotPing(x: DeliveriesWork, { seq }: GotPing, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:90 */
 function onLinkUp(x: DeliveriesWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   if (x.asked(5, node === 2)) {
@@ -527,7 +499,6 @@ function onLinkUp(x: DeliveriesWork, { path }: LinkUp, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:93 */
 function onLinkDown(x: DeliveriesWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === 2)) {
@@ -535,7 +506,6 @@ function onLinkDown(x: DeliveriesWork, { path }: LinkDown, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:96 */
 function onCrash(x: DeliveriesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(9, node === 2)) {
@@ -545,13 +515,11 @@ function onCrash(x: DeliveriesWork, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:100 */
 function onReached(x: DeliveriesWork, { id }: Reached, node: NodeId): void {
   const { state } = x
   state.arriving = x.wrote(12, id)
 }
 
-/** spec/totem/models/knet.mu:101 */
 function onAccepted(x: DeliveriesWork, node: NodeId): void {
   const { state } = x
   x.assert(13, 'neverTwice', !has(state.delivered, state.arriving))
@@ -559,7 +527,6 @@ function onAccepted(x: DeliveriesWork, node: NodeId): void {
   state.arriving = x.wrote(15, 0)
 }
 
-/** spec/totem/models/knet.mu:106 */
 function onDiscarded(x: DeliveriesWork, { reason }: Discarded, node: NodeId): void {
   const { state } = x
   if (x.asked(16, reason !== 'StalePong' && !has(state.delivered, state.arriving) && size(state.links) !== 0)) {
@@ -613,12 +580,11 @@ const rulesOfDeliveries: Rules<DeliveriesConfig, DeliveriesState> = {
   draft: (before, write) => produce<DeliveriesState, Open<DeliveriesState>>(before, write),
 }
 
-/** spec/totem/models/knet.mu:69 */
 export const Deliveries: Machine<DeliveriesConfig, DeliveriesState> = {
   kind: 'monitor',
   name: 'Deliveries',
   module: 'totem/models/knet',
-  hash: 'a0cf4eb6e26779b6b7628f4bf9782b2177bbc642206e5486959e7ba67af3e80f',
+  hash: $hashes['totem/models/knet.Deliveries'],
   config: settingsOfDeliveries.fields,
   phases: [],
   state: rulesOfDeliveries.state,
@@ -681,19 +647,16 @@ function reactOfOnlyOverLinksThatAreUp(name: string): Reaction<OnlyOverLinksThat
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:248 */
 function onLinkUpOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(0, union(state.paths, setOf<Path>([path])))
 }
 
-/** spec/totem/models/knet.mu:249 */
 function onLinkDownOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(1, without(state.paths, setOf<Path>([path])))
 }
 
-/** spec/totem/models/knet.mu:250 */
 function onCarryOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { paths: taken }: Carry, node: NodeId): void {
   const { state } = x
   x.assert(2, 'oneThatIsUp', size(taken) <= 1 && subset(toSet(taken), state.paths))
@@ -720,12 +683,11 @@ const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOve
   draft: (before, write) => produce<OnlyOverLinksThatAreUpState, Open<OnlyOverLinksThatAreUpState>>(before, write),
 }
 
-/** spec/totem/models/knet.mu:244 */
 export const OnlyOverLinksThatAreUp: Machine<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
   kind: 'monitor',
   name: 'OnlyOverLinksThatAreUp',
   module: 'totem/models/knet',
-  hash: '3479d1c7ae0189a024a8f72c144582105e630c41cf10b3785603bb6134a118e1',
+  hash: $hashes['totem/models/knet.OnlyOverLinksThatAreUp'],
   config: settingsOfOnlyOverLinksThatAreUp.fields,
   phases: [],
   state: rulesOfOnlyOverLinksThatAreUp.state,
@@ -783,7 +745,6 @@ function reactOfRises(name: string): Reaction<RisesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:283 */
 function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === 1)) return x.refuse(0) // the other end
@@ -791,7 +752,6 @@ function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   state.wasUp = x.wrote(2, true)
 }
 
-/** spec/totem/models/knet.mu:288 */
 function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 1)) {
@@ -799,13 +759,11 @@ function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   }
 }
 
-/** spec/totem/models/knet.mu:291 */
 function onPlugged(x: RisesWork, node: NodeId): void {
   const { state } = x
   state.wasUp = x.wrote(5, state.isUp)
 }
 
-/** spec/totem/models/knet.mu:292 */
 function onCrashOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, node === 1)) return x.refuse(6) // the other end
@@ -841,15 +799,12 @@ const rulesOfRises: Rules<RisesConfig, RisesState> = {
   draft: (before, write) => produce<RisesState, Open<RisesState>>(before, write),
 }
 
-/**
- * Whether node 1 has had its link up since it started, or since the link was plugged in.
- * (spec/totem/models/knet.mu:278)
- */
+/** Whether node 1 has had its link up since it started, or since the link was plugged in. */
 export const Rises: Machine<RisesConfig, RisesState> = {
   kind: 'monitor',
   name: 'Rises',
   module: 'totem/models/knet',
-  hash: 'ae139cdc7aa093866e45113d64b7145b5715402093300508b3d518610c199983',
+  hash: $hashes['totem/models/knet.Rises'],
   config: settingsOfRises.fields,
   phases: [],
   state: rulesOfRises.state,
@@ -909,7 +864,6 @@ function reactOfBottleneck(name: string): Reaction<BottleneckWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:312 */
 function onStart(x: BottleneckWork): void {
   const { self } = x
   if (x.asked(0, self === 1)) {
@@ -917,14 +871,12 @@ function onStart(x: BottleneckWork): void {
   }
 }
 
-/** spec/totem/models/knet.mu:315 */
 function onNarrow(x: BottleneckWork, { bytes }: Narrow): void {
   const { state } = x
   state.width = x.wrote(1, bytes)
   state.steady = x.wrote(2, false)
 }
 
-/** spec/totem/models/knet.mu:319 */
 function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   const { state } = x
   if (x.asked(3, bytes === plainLink.mostMtu)) {
@@ -935,17 +887,14 @@ function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   }
 }
 
-/** spec/totem/models/knet.mu:323 */
 function onSendProbeReply(x: BottleneckWork, { path, bytes }: SendProbeReply): void {
   x.send(KnetProbeReply$({ kind: 'KnetProbeReply', bytes }), path.peer)
 }
 
-/** spec/totem/models/knet.mu:324 */
 function onKnetProbe(x: BottleneckWork, { bytes }: KnetProbe, peer: NodeId): void {
   x.emit(GotProbe$({ kind: 'GotProbe', path: Path$({ peer, link: 0 }), bytes }))
 }
 
-/** spec/totem/models/knet.mu:325 */
 function onKnetProbeReply(x: BottleneckWork, { bytes }: KnetProbeReply, peer: NodeId): void {
   x.emit(GotProbeReply$({ kind: 'GotProbeReply', path: Path$({ peer, link: 0 }), bytes }))
 }
@@ -975,7 +924,7 @@ const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
   draft: (before, write) => produce<BottleneckState, Open<BottleneckState>>(before, write),
 }
 
-/** The path from node 1 to node 2, which silently drops oversized packets. (spec/totem/models/knet.mu:306) */
+/** The path from node 1 to node 2, which silently drops oversized packets. */
 export const Bottleneck: Machine<BottleneckConfig, BottleneckState, {
   hears: Narrow | SendProbe | SendProbeReply,
   emits: LinkUp | GotProbe | GotProbeReply,
@@ -984,7 +933,7 @@ export const Bottleneck: Machine<BottleneckConfig, BottleneckState, {
   kind: 'machine',
   name: 'Bottleneck',
   module: 'totem/models/knet',
-  hash: '1b5dbd38543417fc6f01a9b01c87f12e5cf4e9298e946f81bb639496efb361b9',
+  hash: $hashes['totem/models/knet.Bottleneck'],
   config: settingsOfBottleneck.fields,
   phases: [],
   state: rulesOfBottleneck.state,
@@ -1046,14 +995,12 @@ function reactOfKeyholder(name: string): Reaction<KeyholderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:362 */
 function onStartOfKeyholder(x: KeyholderWork): void {
   const { config } = x
   x.emit(LinkUp$({ kind: 'LinkUp', path: Path$({ peer: config.peer, link: 0 }) }))
   x.arm(speak, 1000)
 }
 
-/** spec/totem/models/knet.mu:366 */
 function onReadKey(x: KeyholderWork): void {
   const { state } = x
   if (!x.asked(0, max(state.held, '367:10') < 2)) return x.refuse(0) // two changes are enough
@@ -1061,14 +1008,12 @@ function onReadKey(x: KeyholderWork): void {
   x.emit(KeyLoaded$({ kind: 'KeyLoaded' }))
 }
 
-/** spec/totem/models/knet.mu:371 */
 function onKeysRetired(x: KeyholderWork): void {
   const { state } = x
   state.sealing = x.wrote(2, max(state.held, '372:16'))
   state.held = x.wrote(3, setOf<number>([state.sealing]))
 }
 
-/** spec/totem/models/knet.mu:375 */
 function onSpeak(x: KeyholderWork): void {
   const { config, state } = x
   x.send(KnetSealed$({ kind: 'KnetSealed', generation: state.sealing, spare: false }), config.peer)
@@ -1078,7 +1023,6 @@ function onSpeak(x: KeyholderWork): void {
   x.arm(speak, 1000)
 }
 
-/** spec/totem/models/knet.mu:380 */
 function onKnetSealed(x: KeyholderWork, { generation, spare }: KnetSealed, peer: NodeId): void {
   const { state } = x
   if (x.asked(5, has(state.held, generation))) {
@@ -1120,7 +1064,6 @@ const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
 
 /**
  * Encrypts and decrypts as the host does. A `spare` datagram is the second copy of a ping, which the peer may be unable to decrypt.
- * (spec/totem/models/knet.mu:352)
  */
 export const Keyholder: Machine<KeyholderConfig, KeyholderState, {
   hears: ReadKey | KeysRetired,
@@ -1130,7 +1073,7 @@ export const Keyholder: Machine<KeyholderConfig, KeyholderState, {
   kind: 'machine',
   name: 'Keyholder',
   module: 'totem/models/knet',
-  hash: 'd4dcfb0d2398450d39a9a0047f6c08893357d5e62e1d15307aaded46aae8da03',
+  hash: $hashes['totem/models/knet.Keyholder'],
   config: settingsOfKeyholder.fields,
   phases: [],
   state: rulesOfKeyholder.state,
@@ -1179,7 +1122,6 @@ function reactOfOpens(name: string): Reaction<OpensWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/knet.mu:393 */
 function onUnopened(x: OpensWork, node: NodeId): void {
   x.assert(0, 'noGap', false)
 }
@@ -1201,12 +1143,11 @@ const rulesOfOpens: Rules<OpensConfig, OpensState> = {
   draft: (before, write) => produce<OpensState, Open<OpensState>>(before, write),
 }
 
-/** spec/totem/models/knet.mu:392 */
 export const Opens: Machine<OpensConfig, OpensState> = {
   kind: 'monitor',
   name: 'Opens',
   module: 'totem/models/knet',
-  hash: '7dde4fbe635b9e80ba3807aa15c9417ce3368effc1793565c2dde743227fb9d6',
+  hash: $hashes['totem/models/knet.Opens'],
   config: settingsOfOpens.fields,
   phases: [],
   state: rulesOfOpens.state,

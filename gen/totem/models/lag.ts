@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type DeliveriesStalled,
   DeliveriesStalledShape,
@@ -39,13 +40,10 @@ import {
 
 const file = 'spec/totem/models/lag.mu'
 
-/** spec/totem/models/lag.mu:13 */
 export type Flush = Rec & { readonly kind: 'Flush' }
 
-/** spec/totem/models/lag.mu:76 */
 export type PlanBegins = Rec & { readonly kind: 'PlanBegins' }
 
-/** spec/totem/models/lag.mu:77 */
 export type PlanEnds = Rec & { readonly kind: 'PlanEnds' }
 
 export const FlushShape: RecordShape = { kind: 'record', name: 'Flush', tag: true, fields: [] }
@@ -97,13 +95,11 @@ function reactOfReservationDisk(name: string): Reaction<ReservationDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/lag.mu:21 */
 function onAwaitSave(x: ReservationDiskWork, { number: number2 }: AwaitSave): void {
   const { state } = x
   state.asked = x.wrote(0, number2)
 }
 
-/** spec/totem/models/lag.mu:22 */
 function onFlush(x: ReservationDiskWork): void {
   const { state } = x
   if (!x.asked(1, state.asked !== null)) return x.refuse(1) // nothing is unsaved
@@ -138,7 +134,7 @@ const rulesOfReservationDisk: Rules<ReservationDiskConfig, ReservationDiskState>
   draft: (before, write) => produce<ReservationDiskState, Open<ReservationDiskState>>(before, write),
 }
 
-/** Saves the reservations of `Evs` only at a `Flush`. (spec/totem/models/lag.mu:16) */
+/** Saves the reservations of `Evs` only at a `Flush`. */
 export const ReservationDisk: Machine<ReservationDiskConfig, ReservationDiskState, {
   hears: AwaitSave | Flush,
   emits: SaveEnded,
@@ -147,7 +143,7 @@ export const ReservationDisk: Machine<ReservationDiskConfig, ReservationDiskStat
   kind: 'machine',
   name: 'ReservationDisk',
   module: 'totem/models/lag',
-  hash: 'c911e9233481165a914e102f866f02a3fbeb2245aee2a0f0b18bb986998a3ead',
+  hash: $hashes['totem/models/lag.ReservationDisk'],
   config: settingsOfReservationDisk.fields,
   phases: [],
   state: rulesOfReservationDisk.state,
@@ -217,12 +213,10 @@ function reactOfRuntime(name: string): Reaction<RuntimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/lag.mu:97 */
 function onDelivered(x: RuntimeWork): void {
   takeAll(x)
 }
 
-/** spec/totem/models/lag.mu:98 */
 function onInstalled(x: RuntimeWork): void {
   const { state } = x
   if (x.asked(1, state.planning && !has(state.armed, allowance))) {
@@ -231,19 +225,16 @@ function onInstalled(x: RuntimeWork): void {
   takeAll(x)
 }
 
-/** spec/totem/models/lag.mu:102 */
 function onRegular(x: RuntimeWork, { members }: Regular): void {
   const { state } = x
   state.told = x.wrote(2, members)
 }
 
-/** spec/totem/models/lag.mu:103 */
 function onPlanBegins(x: RuntimeWork): void {
   const { state } = x
   state.planning = x.wrote(3, true)
 }
 
-/** spec/totem/models/lag.mu:104 */
 function onPlanEnds(x: RuntimeWork): void {
   const { state } = x
   if (!x.asked(4, state.planning)) return x.refuse(4) // no plan is being computed
@@ -252,13 +243,11 @@ function onPlanEnds(x: RuntimeWork): void {
   takeAll(x)
 }
 
-/** spec/totem/models/lag.mu:110 */
 function onDeliveriesStalled(x: RuntimeWork): void {
   const { state } = x
   state.halted = x.wrote(6, true)
 }
 
-/** spec/totem/models/lag.mu:94 */
 function takeAll(x: RuntimeWork): void {
   const { state } = x
   if (x.asked(0, !state.planning)) {
@@ -266,7 +255,6 @@ function takeAll(x: RuntimeWork): void {
   }
 }
 
-/** spec/totem/models/lag.mu:111 */
 function mayLag({ state }: RuntimeReading): boolean {
   return has(state.armed, allowance)
 }
@@ -302,7 +290,7 @@ const rulesOfRuntime: Rules<RuntimeConfig, RuntimeState> = {
   draft: (before, write) => produce<RuntimeState, Open<RuntimeState>>(before, write),
 }
 
-/** Plays the runtime, which empties the queue unless a plan is being computed. (spec/totem/models/lag.mu:80) */
+/** Plays the runtime, which empties the queue unless a plan is being computed. */
 export const Runtime: Machine<RuntimeConfig, RuntimeState, {
   hears: Delivered | Installed | Regular | PlanBegins | PlanEnds | DeliveriesStalled,
   emits: TakeDeliveries,
@@ -311,7 +299,7 @@ export const Runtime: Machine<RuntimeConfig, RuntimeState, {
   kind: 'machine',
   name: 'Runtime',
   module: 'totem/models/lag',
-  hash: 'efe948d26e5697beeaedae522e89b1750fce51b45dd2d9cdedb6bb4466ccc271',
+  hash: $hashes['totem/models/lag.Runtime'],
   config: settingsOfRuntime.fields,
   phases: [],
   state: rulesOfRuntime.state,

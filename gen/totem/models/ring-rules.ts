@@ -12,7 +12,6 @@ import type { Mcasted } from '../../totem/types.ts'
  * between nodes with the same last installed ring, whatever their phases.
  */
 
-/** spec/totem/models/ring-rules.mu:18 */
 export function isPlain(m: Mcasted): boolean {
   return m.body.kind !== 'Old'
 }

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedSet, maker } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import type { LinkOptions } from '../../totem/knet.ts'
 
 /** Single machines for scenarios that play their peers and their host. */
@@ -79,12 +80,12 @@ const rules: Rules<MuteConfig, MuteState> = {
   draft: (before, write) => produce<MuteState, Open<MuteState>>(before, write),
 }
 
-/** A node whose messages the scenario forges. (spec/totem/models/scripted.mu:10) */
+/** A node whose messages the scenario forges. */
 export const Mute: Machine<MuteConfig, MuteState, { hears: never, emits: never, messages: never }> = {
   kind: 'machine',
   name: 'Mute',
   module: 'totem/models/scripted',
-  hash: 'f2bb3297c2b5013f3d7fb1b8eae63e3b83f9bdd48fc0dec517a15f09e0ac5974',
+  hash: $hashes['totem/models/scripted.Mute'],
   config: settings.fields,
   phases: [],
   state: rules.state,

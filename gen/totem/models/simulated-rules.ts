@@ -17,6 +17,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type GatherEntered, GatherEnteredShape, type Sequenced, SequencedShape } from '../../totem/evs/messages.ts'
 import { type Tick, TickShape } from '../../totem/models/simulated.ts'
 import {
@@ -36,7 +37,6 @@ import {
 const file = 'spec/totem/models/simulated-rules.mu'
 const { int, min } = partialOps(file)
 
-/** spec/totem/models/simulated-rules.mu:34 */
 export function parted(
   before2: SortedMap<NodeId, SortedSet<NodeId>>,
   now: SortedMap<NodeId, SortedSet<NodeId>>,
@@ -84,7 +84,6 @@ function reactOfMates(name: string): Reaction<MatesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated-rules.mu:28 */
 function onInstalled(x: MatesWork, { members }: Installed, node: NodeId): void {
   const { state } = x
   state.before = x.wrote(0, put(state.before, node, get(state.now, node) ?? setOf<NodeId>([node])))
@@ -120,12 +119,12 @@ const rulesOfMates: Rules<MatesConfig, MatesState> = {
   draft: (before, write) => produce<MatesState, Open<MatesState>>(before, write),
 }
 
-/** Records each node's previous and current membership. (spec/totem/models/simulated-rules.mu:23) */
+/** Records each node's previous and current membership. */
 export const Mates: Machine<MatesConfig, MatesState> = {
   kind: 'monitor',
   name: 'Mates',
   module: 'totem/models/simulated-rules',
-  hash: '90866611e80c9ed1a88786ac439b00d86599eb655a1ee6fc1bb037d10f9d32c4',
+  hash: $hashes['totem/models/simulated-rules.Mates'],
   config: settingsOfMates.fields,
   phases: [],
   state: rulesOfMates.state,
@@ -178,13 +177,11 @@ function reactOfNotice(name: string): Reaction<NoticeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated-rules.mu:60 */
 function onGatherEntered(x: NoticeWork, node: NodeId): void {
   const { state } = x
   state.gathered = x.wrote(0, union(state.gathered, setOf<NodeId>([node])))
 }
 
-/** spec/totem/models/simulated-rules.mu:61 */
 function onTick(x: NoticeWork, { quiet, last: last2, parts }: Tick, node: NodeId): void {
   const { state } = x
   if (x.asked(1, quiet === 0)) {
@@ -217,13 +214,12 @@ const rulesOfNotice: Rules<NoticeConfig, NoticeState> = {
 
 /**
  * After a crash, every member enters Gather soon after the token timeout, by its own timer or by another member's join.
- * (spec/totem/models/simulated-rules.mu:56)
  */
 export const Notice: Machine<NoticeConfig, NoticeState> = {
   kind: 'monitor',
   name: 'Notice',
   module: 'totem/models/simulated-rules',
-  hash: '0f8da55358ccd467a96f4afe0cf48b4dbf63153a1100fda5ff92d6a046a8568b',
+  hash: $hashes['totem/models/simulated-rules.Notice'],
   config: settingsOfNotice.fields,
   phases: [],
   state: rulesOfNotice.state,
@@ -286,7 +282,6 @@ function reactOfAsking(name: string): Reaction<AskingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated-rules.mu:82 */
 function onInstalledOfAsking(x: AskingWork, { ring: installed, members }: Installed, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === min(members, '83:18'))) return x.refuse(0) // only the representative is checked
@@ -295,13 +290,11 @@ function onInstalledOfAsking(x: AskingWork, { ring: installed, members }: Instal
   state.lacks = x.wrote(3, emptyMap<number, number>())
 }
 
-/** spec/totem/models/simulated-rules.mu:88 */
 function onGatherEnteredOfAsking(x: AskingWork, node: NodeId): void {
   const { state } = x
   state.lacks = x.wrote(4, emptyMap<number, number>())
 }
 
-/** spec/totem/models/simulated-rules.mu:89 */
 function onSequenced(x: AskingWork, { of: of2 }: Sequenced, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, same(state.ring, of2.ring))) return x.refuse(5) // the message is not of the representative's ring
@@ -309,14 +302,12 @@ function onSequenced(x: AskingWork, { of: of2 }: Sequenced, node: NodeId): void 
   state.lacks = x.wrote(6, put(state.lacks, key, 0))
 }
 
-/** spec/totem/models/simulated-rules.mu:93 */
 function onDelivered(x: AskingWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
   if (!x.asked(7, state.rep === node)) return x.refuse(7) // only the representative's deliveries are checked
   state.lacks = x.wrote(8, dropKeys(state.lacks, setOf<number>([of2.seq])))
 }
 
-/** spec/totem/models/simulated-rules.mu:97 */
 function onTickOfAsking(x: AskingWork, node: NodeId): void {
   const { state } = x
   state.lacks = x.wrote(9, mapValues(state.lacks, n => int(n + 1, '98:21')))
@@ -356,13 +347,13 @@ const rulesOfAsking: Rules<AskingConfig, AskingState> = {
 
 /**
  * The representative soon receives a message that it missed. It requests the message at its second visit, when the ring looks idle
- * and it would otherwise hold the token. (spec/totem/models/simulated-rules.mu:75)
+ * and it would otherwise hold the token.
  */
 export const Asking: Machine<AskingConfig, AskingState> = {
   kind: 'monitor',
   name: 'Asking',
   module: 'totem/models/simulated-rules',
-  hash: 'b77a4ed149047ba7d7c57e92e7c3b4d4d5a4ac7c46bffce499724587b7a3cc70',
+  hash: $hashes['totem/models/simulated-rules.Asking'],
   config: settingsOfAsking.fields,
   phases: [],
   state: rulesOfAsking.state,

@@ -32,6 +32,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
 import {
   type Body,
@@ -58,13 +59,12 @@ import {
 const file = 'spec/totem/models/simulated.mu'
 const { int, min, valueAt } = partialOps(file)
 
-/** The last fault or repair applied to the cluster. (spec/totem/models/simulated.mu:12) */
+/** The last fault or repair applied to the cluster. */
 export type Disturbance = 'Boots' | 'Dies' | 'Leaves' | 'Splits' | 'Cuts' | 'Pauses' | 'Heals' | 'Resumes'
 
 /**
  * Emitted ten times a second and at each disturbance. It gives the time since the last disturbance, its kind, and the sets of nodes
  * that should each form one ring. Paused nodes, and nodes with one-way connectivity, are in no set.
- * (spec/totem/models/simulated.mu:15)
  */
 export type Tick = Rec & {
   readonly kind: 'Tick'
@@ -73,7 +73,7 @@ export type Tick = Rec & {
   readonly parts: List<SortedSet<NodeId>>
 }
 
-/** Input from the environment: this node multicasts a message. (spec/totem/models/simulated.mu:17) */
+/** Input from the environment: this node multicasts a message. */
 export type Say = Rec & { readonly kind: 'Say' }
 
 export const DisturbanceShape: EnumShape = {
@@ -110,10 +110,7 @@ const Plain$ = maker<Body>('kind', 'payload')
 const Send$ = maker<Send>('kind', 'body', 'urgent')
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 
-/**
- * Tests whether each of these sets of nodes has installed one ring of exactly its members.
- * (spec/totem/models/simulated.mu:76)
- */
+/** Tests whether each of these sets of nodes has installed one ring of exactly its members. */
 export function together(
   parts: List<SortedSet<NodeId>>,
   rings: SortedMap<NodeId, Ring>,
@@ -173,7 +170,6 @@ function reactOfChatter(name: string): Reaction<ChatterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:29 */
 function onInstalled(x: ChatterWork, { ring: installed, members: all }: Installed): void {
   const { state } = x
   state.ring = x.wrote(0, installed)
@@ -187,7 +183,6 @@ function onInstalled(x: ChatterWork, { ring: installed, members: all }: Installe
   }))
 }
 
-/** spec/totem/models/simulated.mu:36 */
 function onDelivered(x: ChatterWork, { of: of2 }: Delivered): void {
   const { state } = x
   // it is an application message
@@ -204,7 +199,6 @@ function onDelivered(x: ChatterWork, { of: of2 }: Delivered): void {
 
 /**
  * Like corosync's API, it refuses messages during synchronisation. Messages accepted earlier may wait for the next ring.
- * (spec/totem/models/simulated.mu:44)
  */
 function onSay(x: ChatterWork): void {
   const { state } = x
@@ -252,7 +246,6 @@ const rulesOfChatter: Rules<ChatterConfig, ChatterState> = {
 /**
  * An application above a service that synchronises. On each new ring every member multicasts a greeting (`Note` 0). The application's
  * messages, which are numbered from 1, resume only after all greetings are delivered.
- * (spec/totem/models/simulated.mu:21)
  */
 export const Chatter: Machine<ChatterConfig, ChatterState, {
   hears: Installed | Delivered | Say,
@@ -262,7 +255,7 @@ export const Chatter: Machine<ChatterConfig, ChatterState, {
   kind: 'machine',
   name: 'Chatter',
   module: 'totem/models/simulated',
-  hash: '1cf9e7a3c45ae36520ae4668fd6b730be13690a8b748db44450f592d02e86782',
+  hash: $hashes['totem/models/simulated.Chatter'],
   config: settingsOfChatter.fields,
   phases: [],
   state: rulesOfChatter.state,
@@ -320,23 +313,18 @@ function reactOfServicesFirst(name: string): Reaction<ServicesFirstWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:57 */
 function onInstalledOfServicesFirst(x: ServicesFirstWork, { members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(0, put(state.members, node, all))
   state.greeted = x.wrote(1, put(state.greeted, node, emptySet<NodeId>()))
 }
 
-/**
- * Deliveries in the transitional configuration still belong to the old ring.
- * (spec/totem/models/simulated.mu:62)
- */
+/** Deliveries in the transitional configuration still belong to the old ring. */
 function onMoved(x: ServicesFirstWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(2, dropKeys(state.members, setOf<NodeId>([node])))
 }
 
-/** spec/totem/models/simulated.mu:63 */
 function onDeliveredOfServicesFirst(x: ServicesFirstWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
   const it = of2.body
@@ -363,7 +351,6 @@ function onDeliveredOfServicesFirst(x: ServicesFirstWork, { of: of2 }: Delivered
   }
 }
 
-/** spec/totem/models/simulated.mu:72 */
 function onCrash(x: ServicesFirstWork, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(6, dropKeys(state.members, setOf<NodeId>([node])))
@@ -403,15 +390,12 @@ const rulesOfServicesFirst: Rules<ServicesFirstConfig, ServicesFirstState> = {
   draft: (before, write) => produce<ServicesFirstState, Open<ServicesFirstState>>(before, write),
 }
 
-/**
- * No application message is delivered on a ring before the greetings of all its members.
- * (spec/totem/models/simulated.mu:52)
- */
+/** No application message is delivered on a ring before the greetings of all its members. */
 export const ServicesFirst: Machine<ServicesFirstConfig, ServicesFirstState> = {
   kind: 'monitor',
   name: 'ServicesFirst',
   module: 'totem/models/simulated',
-  hash: '10bda319a5a122521c4e3eb948599edfab5817860eb3a506f8c67a02bf15491e',
+  hash: $hashes['totem/models/simulated.ServicesFirst'],
   config: settingsOfServicesFirst.fields,
   phases: [],
   state: rulesOfServicesFirst.state,
@@ -476,7 +460,6 @@ function reactOfTimely(name: string): Reaction<TimelyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:96 */
 function onTick(x: TimelyWork, { quiet: since, last: last2, parts }: Tick, node: NodeId): void {
   const { state } = x
   state.quiet = x.wrote(0, since)
@@ -484,20 +467,17 @@ function onTick(x: TimelyWork, { quiet: since, last: last2, parts }: Tick, node:
   x.assert(2, 'formsSoon', since < soon(last2) || together(parts, state.rings, state.members))
 }
 
-/** spec/totem/models/simulated.mu:101 */
 function onInstalledOfTimely(x: TimelyWork, { ring, members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(3, put(state.rings, node, ring))
   state.members = x.wrote(4, put(state.members, node, all))
 }
 
-/** spec/totem/models/simulated.mu:105 */
 function onGatherEntered(x: TimelyWork, node: NodeId): void {
   const { state } = x
   x.assert(5, 'stays', !state.whole || state.quiet < 2000)
 }
 
-/** spec/totem/models/simulated.mu:109 */
 function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -508,7 +488,6 @@ function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
 /**
  * Returns the deadline for forming rings. A node that starts or leaves cleanly announces that at once. A lost node is detected by
  * the token and consensus timeouts, and found again by merge detection. A simultaneous loss and merge may take two such rounds.
- * (spec/totem/models/simulated.mu:90)
  */
 function soon(last2: Disturbance): number {
   if (last2 === 'Boots') return 300
@@ -550,12 +529,12 @@ const rulesOfTimely: Rules<TimelyConfig, TimelyState> = {
   draft: (before, write) => produce<TimelyState, Open<TimelyState>>(before, write),
 }
 
-/** Rings form in time, and stay. (spec/totem/models/simulated.mu:80) */
+/** Rings form in time, and stay. */
 export const Timely: Machine<TimelyConfig, TimelyState> = {
   kind: 'monitor',
   name: 'Timely',
   module: 'totem/models/simulated',
-  hash: '040ad599438650e5a99c742f55a7156fba9d77de6ff36adc1fc558b2d9faeb82',
+  hash: $hashes['totem/models/simulated.Timely'],
   config: settingsOfTimely.fields,
   phases: [],
   state: rulesOfTimely.state,
@@ -612,20 +591,17 @@ function reactOfSettles(name: string): Reaction<SettlesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:122 */
 function onTickOfSettles(x: SettlesWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   x.assert(0, 'settles', quiet < 10000 || together(parts, state.rings, state.members))
 }
 
-/** spec/totem/models/simulated.mu:123 */
 function onInstalledOfSettles(x: SettlesWork, { ring, members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(1, put(state.rings, node, ring))
   state.members = x.wrote(2, put(state.members, node, all))
 }
 
-/** spec/totem/models/simulated.mu:127 */
 function onCrashOfSettles(x: SettlesWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(3, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -660,15 +636,12 @@ const rulesOfSettles: Rules<SettlesConfig, SettlesState> = {
   draft: (before, write) => produce<SettlesState, Open<SettlesState>>(before, write),
 }
 
-/**
- * Ten seconds after the last disturbance, the expected rings have formed.
- * (spec/totem/models/simulated.mu:117)
- */
+/** Ten seconds after the last disturbance, the expected rings have formed. */
 export const Settles: Machine<SettlesConfig, SettlesState> = {
   kind: 'monitor',
   name: 'Settles',
   module: 'totem/models/simulated',
-  hash: 'd996c3869bfbc4d4f17cc80e79e2ce47fb59297d15d3710708c10de5ef0c301e',
+  hash: $hashes['totem/models/simulated.Settles'],
   config: settingsOfSettles.fields,
   phases: [],
   state: rulesOfSettles.state,
@@ -721,14 +694,12 @@ function reactOfCalm(name: string): Reaction<CalmWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:139 */
 function onGatherEnteredOfCalm(x: CalmWork, node: NodeId): void {
   const { state } = x
   state.gathered = x.wrote(0, put(state.gathered, node, int((get(state.gathered, node) ?? 0) + 1, '140:23')))
   x.assert(1, 'calm', valueAt(state.gathered, node, '141:18') < 50)
 }
 
-/** spec/totem/models/simulated.mu:143 */
 function onTickOfCalm(x: CalmWork, node: NodeId): void {
   const { state } = x
   state.gathered = x.wrote(2, emptyMap<NodeId, number>())
@@ -757,13 +728,13 @@ const rulesOfCalm: Rules<CalmConfig, CalmState> = {
 
 /**
  * Detects a livelock of joins: no node may enter Gather fifty times between two ticks. Two nodes that answer each other's every join
- * never stop, and keep restarting their timeouts. (spec/totem/models/simulated.mu:135)
+ * never stop, and keep restarting their timeouts.
  */
 export const Calm: Machine<CalmConfig, CalmState> = {
   kind: 'monitor',
   name: 'Calm',
   module: 'totem/models/simulated',
-  hash: '9a452b0d72977f9977e4303963dccc1ce0b048f6242e858d639a3969888f5bb5',
+  hash: $hashes['totem/models/simulated.Calm'],
   config: settingsOfCalm.fields,
   phases: [],
   state: rulesOfCalm.state,
@@ -824,13 +795,11 @@ function reactOfCompanions(name: string): Reaction<CompanionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:154 */
 function onMovedOfCompanions(x: CompanionsWork, { members }: Moved, node: NodeId): void {
   const { state } = x
   state.came = x.wrote(0, put(state.came, node, members))
 }
 
-/** spec/totem/models/simulated.mu:155 */
 function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
   const old = get(state.last, node)
@@ -855,7 +824,6 @@ function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed
   state.origins = x.wrote(5, keepPairs(state.origins, (r3, o) => has(rings, r3)))
 }
 
-/** spec/totem/models/simulated.mu:166 */
 function onCrashOfCompanions(x: CompanionsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(6, dropKeys(state.last, setOf<NodeId>([node])))
@@ -900,13 +868,12 @@ const rulesOfCompanions: Rules<CompanionsConfig, CompanionsState> = {
 
 /**
  * A transitional configuration holds exactly those members of the new ring that come from the node's previous ring.
- * (spec/totem/models/simulated.mu:147)
  */
 export const Companions: Machine<CompanionsConfig, CompanionsState> = {
   kind: 'monitor',
   name: 'Companions',
   module: 'totem/models/simulated',
-  hash: '8611082c919719b75ecb0f0caadfe193e42f7fb6c485b250e7138d94194a2174',
+  hash: $hashes['totem/models/simulated.Companions'],
   config: settingsOfCompanions.fields,
   phases: [],
   state: rulesOfCompanions.state,
@@ -973,7 +940,6 @@ function reactOfResigned(name: string): Reaction<ResignedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/simulated.mu:183 */
 function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(0, union(state.all, setOf<NodeId>([node])))
@@ -983,7 +949,6 @@ function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, no
   }
 }
 
-/** spec/totem/models/simulated.mu:190 */
 function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(4, 'aloneFirst', !has(state.gaveUp, node) || same(installed, setOf<NodeId>([node])))
@@ -991,7 +956,6 @@ function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installe
   state.members = x.wrote(6, put(state.members, node, installed))
 }
 
-/** spec/totem/models/simulated.mu:195 */
 function onTickOfResigned(x: ResignedWork, node: NodeId): void {
   const { state } = x
   state.parted = x.wrote(7, state.parted && !state.all.items.every(n => same(get(state.members, n), state.all)))
@@ -1038,13 +1002,12 @@ const rulesOfResigned: Rules<ResignedConfig, ResignedState> = {
 /**
  * A node that failed to receive installs a ring of its own before it rejoins the others. Its missing messages then belong to an old
  * ring, and stall no member. The others continue without it at once, and merge with it soon.
- * (spec/totem/models/simulated.mu:174)
  */
 export const Resigned: Machine<ResignedConfig, ResignedState> = {
   kind: 'monitor',
   name: 'Resigned',
   module: 'totem/models/simulated',
-  hash: 'eacf8254688512d14421d85a3322bcf234ec05f2e3407c529fcea727737f2ce7',
+  hash: $hashes['totem/models/simulated.Resigned'],
   config: settingsOfResigned.fields,
   phases: [],
   state: rulesOfResigned.state,

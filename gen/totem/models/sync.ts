@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Activate, ActivateShape, type Turn, TurnShape } from '../../totem/sync.ts'
 import {
   type Deliver,
@@ -87,7 +88,6 @@ function react(name: string): Reaction<SyncedServicesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/sync.mu:15 */
 function onRegular(x: SyncedServicesWork, { members }: Regular): void {
   const { state } = x
   state.view = x.wrote(0, members)
@@ -96,12 +96,10 @@ function onRegular(x: SyncedServicesWork, { members }: Regular): void {
   state.finished = x.wrote(3, false)
 }
 
-/** spec/totem/models/sync.mu:21 */
 function onTurn(x: SyncedServicesWork, { service }: Turn): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: service }) }))
 }
 
-/** spec/totem/models/sync.mu:22 */
 function onDeliver(x: SyncedServicesWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(4, payload.kind === 'Note')) return x.refuse(4) // it is for Sync
@@ -114,14 +112,12 @@ function onDeliver(x: SyncedServicesWork, { payload, from: from2 }: Deliver): vo
   } else {}
 }
 
-/** spec/totem/models/sync.mu:26 */
 function onActivate(x: SyncedServicesWork, { service }: Activate): void {
   const { state } = x
   state.activated = x.wrote(6, append(state.activated, service))
   state.early = x.wrote(7, state.early || !same(get(state.reported, service), state.view))
 }
 
-/** spec/totem/models/sync.mu:30 */
 function onSyncDone(x: SyncedServicesWork): void {
   const { state } = x
   state.finished = x.wrote(8, true)
@@ -162,7 +158,7 @@ const rules: Rules<SyncedServicesConfig, SyncedServicesState> = {
   draft: (before, write) => produce<SyncedServicesState, Open<SyncedServicesState>>(before, write),
 }
 
-/** Each service multicasts its id in its turn. (spec/totem/models/sync.mu:7) */
+/** Each service multicasts its id in its turn. */
 export const SyncedServices: Machine<SyncedServicesConfig, SyncedServicesState, {
   hears: Regular | Turn | Deliver | Activate | SyncDone,
   emits: Multicast,
@@ -171,7 +167,7 @@ export const SyncedServices: Machine<SyncedServicesConfig, SyncedServicesState, 
   kind: 'machine',
   name: 'SyncedServices',
   module: 'totem/models/sync',
-  hash: '5b3736b77d149dde8dacc323e0de76f92662b228d4c5cca4634fc16d96cf7f0a',
+  hash: $hashes['totem/models/sync.SyncedServices'],
   config: settings.fields,
   phases: [],
   state: rules.state,

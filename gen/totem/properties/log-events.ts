@@ -9,10 +9,7 @@ import { type Device, DeviceShape, type TieBreaker, TieBreakerShape } from '../.
 
 /** The signals that corosync's log lines are parsed into. The monitor in `totem/properties/logs` checks them. */
 
-/**
- * The options of the cluster's corosync.conf. If they are known, this signal precedes all log lines.
- * (spec/totem/properties/log-events.mu:8)
- */
+/** The options of the cluster's corosync.conf. If they are known, this signal precedes all log lines. */
 export type LogOptions = Rec & {
   readonly kind: 'LogOptions'
   readonly votes: SortedMap<NodeId, number>
@@ -26,51 +23,37 @@ export type LogOptions = Rec & {
   readonly expectedVotesTracking: boolean
 }
 
-/**
- * A daemon starts. Only the ring sequence number survives from the node's previous incarnation.
- * (spec/totem/properties/log-events.mu:20)
- */
+/** A daemon starts. Only the ring sequence number survives from the node's previous incarnation. */
 export type LogStart = Rec & { readonly kind: 'LogStart' }
 
-/**
- * Lines are missing here: the log begins in the middle of a run, or reports that it dropped lines.
- * (spec/totem/properties/log-events.mu:22)
- */
+/** Lines are missing here: the log begins in the middle of a run, or reports that it dropped lines. */
 export type LogGap = Rec & { readonly kind: 'LogGap' }
 
-/** Votes, or options, change while the cluster runs. (spec/totem/properties/log-events.mu:24) */
+/** Votes, or options, change while the cluster runs. */
 export type LogVotesChange = Rec & { readonly kind: 'LogVotesChange' }
 
 /**
  * The node has loaded its stored ring sequence number, and logs it as the id of its initial ring. `LogStored` writes a new number.
- * (spec/totem/properties/log-events.mu:26)
  */
 export type LogLoaded = Rec & { readonly kind: 'LogLoaded'; readonly ring: Ring }
 
-/** spec/totem/properties/log-events.mu:27 */
 export type LogStored = Rec & { readonly kind: 'LogStored'; readonly seq: number }
 
-/**
- * A phase of ring formation begins. A cause that has no name here is None.
- * (spec/totem/properties/log-events.mu:29)
- */
+/** A phase of ring formation begins. A cause that has no name here is None. */
 export type LogGather = Rec & { readonly kind: 'LogGather'; readonly cause: Cause | null }
 
-/** spec/totem/properties/log-events.mu:30 */
 export type LogCommit = Rec & { readonly kind: 'LogCommit' }
 
-/** spec/totem/properties/log-events.mu:31 */
 export type LogRecovery = Rec & { readonly kind: 'LogRecovery' }
 
-/** spec/totem/properties/log-events.mu:32 */
 export type LogOperational = Rec & { readonly kind: 'LogOperational' }
 
-/** The token, or consensus, was lost in this phase. (spec/totem/properties/log-events.mu:34) */
+/** The token, or consensus, was lost in this phase. */
 export type LogLost = Rec & { readonly kind: 'LogLost'; readonly place: LogPlace }
 
 /**
  * The contents of the commit token. The log lists the transitional members first, and then each member followed by its old ring.
- * `place` is the member's index in its list, from 0. (spec/totem/properties/log-events.mu:37)
+ * `place` is the member's index in its list, from 0.
  */
 export type LogTransitional = Rec & {
   readonly kind: 'LogTransitional'
@@ -78,13 +61,11 @@ export type LogTransitional = Rec & {
   readonly member: NodeId
 }
 
-/** spec/totem/properties/log-events.mu:38 */
 export type LogPosition = Rec & { readonly kind: 'LogPosition'; readonly place: number; readonly member: NodeId }
 
-/** spec/totem/properties/log-events.mu:39 */
 export type LogPrevious = Rec & { readonly kind: 'LogPrevious'; readonly ring: Ring }
 
-/** A ring is installed. Lists that the log has cut off are None. (spec/totem/properties/log-events.mu:41) */
+/** A ring is installed. Lists that the log has cut off are None. */
 export type LogFormed = Rec & {
   readonly kind: 'LogFormed'
   readonly ring: Ring
@@ -94,7 +75,6 @@ export type LogFormed = Rec & {
 
 /**
  * A ring is installed by corosync 2, which names rings by an address. `rep` is then no node id, but all members log the same value.
- * (spec/totem/properties/log-events.mu:43)
  */
 export type LogFormedByAddress = Rec & {
   readonly kind: 'LogFormedByAddress'
@@ -103,49 +83,35 @@ export type LogFormedByAddress = Rec & {
   readonly left: SortedSet<NodeId> | null
 }
 
-/**
- * A member's leave message arrived (`LogLeaveHeard`), or members left the ring without one (`LogLeaveMissed`).
- * (spec/totem/properties/log-events.mu:45)
- */
+/** A member's leave message arrived (`LogLeaveHeard`), or members left the ring without one (`LogLeaveMissed`). */
 export type LogLeaveHeard = Rec & { readonly kind: 'LogLeaveHeard'; readonly member: NodeId }
 
-/** spec/totem/properties/log-events.mu:46 */
 export type LogLeaveMissed = Rec & { readonly kind: 'LogLeaveMissed'; readonly failed: SortedSet<NodeId> }
 
-/**
- * The membership that the services synchronise with, and its difference from the last synchronised one.
- * (spec/totem/properties/log-events.mu:48)
- */
+/** The membership that the services synchronise with, and its difference from the last synchronised one. */
 export type LogSyncMembers = Rec & { readonly kind: 'LogSyncMembers'; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/properties/log-events.mu:49 */
 export type LogSyncJoined = Rec & { readonly kind: 'LogSyncJoined'; readonly members: SortedSet<NodeId> }
 
-/** spec/totem/properties/log-events.mu:50 */
 export type LogSyncLeft = Rec & { readonly kind: 'LogSyncLeft'; readonly members: SortedSet<NodeId> }
 
 /**
  * Synchronisation begins, the quorum service commits, and all services are done. Only detailed logs have the first two.
- * (spec/totem/properties/log-events.mu:52)
  */
 export type LogSyncBegins = Rec & { readonly kind: 'LogSyncBegins' }
 
-/** spec/totem/properties/log-events.mu:53 */
 export type LogSyncCommitted = Rec & { readonly kind: 'LogSyncCommitted' }
 
-/** spec/totem/properties/log-events.mu:54 */
 export type LogSynced = Rec & { readonly kind: 'LogSynced' }
 
 /**
  * The node gains or loses quorum (`LogPrimary`), and reports the members that its quorum decision applies to (`LogMembers`).
- * (spec/totem/properties/log-events.mu:56)
  */
 export type LogPrimary = Rec & { readonly kind: 'LogPrimary'; readonly primary: boolean }
 
-/** spec/totem/properties/log-events.mu:57 */
 export type LogMembers = Rec & { readonly kind: 'LogMembers'; readonly members: SortedSet<NodeId> }
 
-/** A node's phase, as far as its log shows. (spec/totem/properties/log-events.mu:60) */
+/** A node's phase, as far as its log shows. */
 export type LogPlace = 'Unsure' | 'Booting' | 'Gathering' | 'Committing' | 'Recovering' | 'Operating'
 
 export const LogOptionsShape: RecordShape = {

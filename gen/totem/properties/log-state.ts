@@ -12,7 +12,7 @@ import { type Ring, RingShape } from '../../totem/types.ts'
  * The records that the monitor in `totem/properties/logs` keeps of each node and ring, and predicates over them.
  */
 
-/** The state of one node, as reconstructed from its log. (spec/totem/properties/log-state.mu:11) */
+/** The state of one node, as reconstructed from its log. */
 export type Logged = Rec & {
   readonly place: LogPlace
   readonly base: LogPlace
@@ -40,7 +40,7 @@ export type Logged = Rec & {
   readonly quorate: boolean | null
 }
 
-/** The facts that the nodes have logged about one ring. (spec/totem/properties/log-state.mu:56) */
+/** The facts that the nodes have logged about one ring. */
 export type Met = Rec & {
   readonly members: SortedSet<NodeId> | null
   readonly olds: SortedMap<NodeId, Ring>
@@ -126,7 +126,6 @@ export const mostNodes: number = 384
 
 /**
  * Returns the state for a log that starts in the middle of a run. `seq` is the highest ring sequence number known, or -1.
- * (spec/totem/properties/log-state.mu:68)
  */
 export function unknown_(seq: number): Logged {
   return Logged$({
@@ -162,7 +161,6 @@ export function unknown_(seq: number): Logged {
  * Commit or Recovery is processed first, which may log a Gather or Commit of its own, and then interrupts the membership change.
  * After token loss a node first checks its interface, which may also be logged. corosync handles a join in Recovery as a
  * token loss first, so `JoinInRecovery` always follows `TokenLostInRecovery`.
- * (spec/totem/properties/log-state.mu:100)
  */
 export function isPossibleCause(cause: Cause, n: Logged): boolean {
   if (cause === 'InterfaceUp') return true
@@ -185,36 +183,27 @@ export function isPossibleCause(cause: Cause, n: Logged): boolean {
   return n.place === 'Operating' || n.place === 'Recovering'
 }
 
-/**
- * Tests whether the node entered Gather for this cause and from this phase.
- * (spec/totem/properties/log-state.mu:119)
- */
+/** Tests whether the node entered Gather for this cause and from this phase. */
 export function gathersFor(n: Logged, cause: Cause, from2: LogPlace): boolean {
   return n.place === 'Gathering' && n.cause === cause && (n.base === from2 || n.base === 'Unsure')
 }
 
-/** Before its first ring, a node handles messages as in Operational. (spec/totem/properties/log-state.mu:122) */
+/** Before its first ring, a node handles messages as in Operational. */
 export function isUp(place: LogPlace): boolean {
   return place === 'Operating' || place === 'Booting'
 }
 
-/**
- * A node may be in any phase if its log omits the phases or has not shown one yet.
- * (spec/totem/properties/log-state.mu:124)
- */
+/** A node may be in any phase if its log omits the phases or has not shown one yet. */
 export function mayBe(n: Logged, place: LogPlace): boolean {
   return n.place === place || n.place === 'Unsure' || !n.detailed
 }
 
-/** Tests whether `a` is known and differs from `b`. (spec/totem/properties/log-state.mu:127) */
+/** Tests whether `a` is known and differs from `b`. */
 export function differsFrom(a: SortedSet<NodeId> | null, b: SortedSet<NodeId>): boolean {
   return a !== null && !same(a, b)
 }
 
-/**
- * Tests whether a list of members stays in ascending order when `next` is appended.
- * (spec/totem/properties/log-state.mu:129)
- */
+/** Tests whether a list of members stays in ascending order when `next` is appended. */
 export function ascends(ring: List<NodeId>, next: NodeId): boolean {
   return ring.items.every(m => m < next)
 }

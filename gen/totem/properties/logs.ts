@@ -36,6 +36,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type LogCommit,
   LogCommitShape,
@@ -218,7 +219,6 @@ function react(name: string): Reaction<LogLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/properties/logs.mu:43 */
 function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   const { state } = x
   const waits = options.waitForAll ?? options.twoNode
@@ -236,14 +236,12 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   state.mayDiffer = x.wrote(32, shifts || state.halves || waits)
 }
 
-/** spec/totem/properties/logs.mu:57 */
 function onLogVotesChange(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.countsLeast = x.wrote(33, false)
   state.countsMost = x.wrote(34, false)
 }
 
-/** spec/totem/properties/logs.mu:62 */
 function onLogStart(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -267,17 +265,13 @@ function onLogStart(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/**
- * The ring that was being formed may still be logged as installed after the gap.
- * (spec/totem/properties/logs.mu:79)
- */
+/** The ring that was being formed may still be logged as installed after the gap. */
 function onLogGap(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '81:50') : n.seq)))
 }
 
-/** spec/totem/properties/logs.mu:86 */
 function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -286,7 +280,6 @@ function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   state.nodes = x.wrote(39, put(state.nodes, node, alter(n, { seq: ring.seq, ring })))
 }
 
-/** spec/totem/properties/logs.mu:93 */
 function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -294,7 +287,6 @@ function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   state.nodes = x.wrote(41, put(state.nodes, node, alter(n, { seq, stored: seq })))
 }
 
-/** spec/totem/properties/logs.mu:101 */
 function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -321,13 +313,11 @@ function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:118 */
 function onLogLost(x: LogLawsWork, { place }: LogLost, node: NodeId): void {
   const n = logged(x, node)
   x.assert(46, 'lostInItsPhase', mayBe(n, place))
 }
 
-/** spec/totem/properties/logs.mu:122 */
 function onLogCommit(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -349,7 +339,6 @@ function onLogCommit(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:135 */
 function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -372,7 +361,6 @@ function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:148 */
 function onLogOperational(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -383,7 +371,6 @@ function onLogOperational(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/totem/properties/logs.mu:156 */
 function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -400,7 +387,6 @@ function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, n
   }
 }
 
-/** spec/totem/properties/logs.mu:170 */
 function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -412,7 +398,7 @@ function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: Nod
   }
 }
 
-/** All members receive the same commit token. (spec/totem/properties/logs.mu:180) */
+/** All members receive the same commit token. */
 function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -435,13 +421,11 @@ function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId)
   }
 }
 
-/** spec/totem/properties/logs.mu:202 */
 function onLogSyncBegins(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.nodes = x.wrote(72, put(state.nodes, node, alter(logged(x, node), { detailedSync: true })))
 }
 
-/** spec/totem/properties/logs.mu:203 */
 function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -467,7 +451,6 @@ function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: Nod
   )
 }
 
-/** spec/totem/properties/logs.mu:224 */
 function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -478,7 +461,6 @@ function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeI
   state.nodes = x.wrote(82, put(state.nodes, node, alter(n, { came: members })))
 }
 
-/** spec/totem/properties/logs.mu:232 */
 function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -488,7 +470,6 @@ function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): 
   state.nodes = x.wrote(85, put(state.nodes, node, alter(n, { went: members })))
 }
 
-/** spec/totem/properties/logs.mu:252 */
 function onLogFormed(x: LogLawsWork, { ring, joined, left }: LogFormed, node: NodeId): void {
   const n = logged(x, node)
   if (x.asked(86, n.view !== null)) {
@@ -497,12 +478,10 @@ function onLogFormed(x: LogLawsWork, { ring, joined, left }: LogFormed, node: No
   install(x, node, ring, joined, left)
 }
 
-/** spec/totem/properties/logs.mu:257 */
 function onLogFormedByAddress(x: LogLawsWork, { ring, joined, left }: LogFormedByAddress, node: NodeId): void {
   install(x, node, ring, joined, left)
 }
 
-/** spec/totem/properties/logs.mu:337 */
 function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -514,7 +493,6 @@ function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId
   }
 }
 
-/** spec/totem/properties/logs.mu:344 */
 function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -523,14 +501,12 @@ function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: Node
   state.nodes = x.wrote(92, put(state.nodes, node, alter(n, { owed: n.owed === null ? null : emptySet<NodeId>() })))
 }
 
-/** spec/totem/properties/logs.mu:353 */
 function onLogSyncCommitted(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   state.nodes = x.wrote(93, put(state.nodes, node, alter(n, { synced: n.view, done: true, detailedSync: true })))
 }
 
-/** spec/totem/properties/logs.mu:357 */
 function onLogSynced(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -539,7 +515,6 @@ function onLogSynced(x: LogLawsWork, node: NodeId): void {
   state.nodes = x.wrote(96, put(state.nodes, node, alter(n, { synced: n.view, done: true })))
 }
 
-/** spec/totem/properties/logs.mu:363 */
 function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -547,7 +522,6 @@ function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): vo
   state.nodes = x.wrote(98, put(state.nodes, node, alter(n, { quorate: primary })))
 }
 
-/** spec/totem/properties/logs.mu:368 */
 function onLogMembers(x: LogLawsWork, { members }: LogMembers, node: NodeId): void {
   const n = logged(x, node)
   x.assert(99, 'verdictOfTheRing', !differsFrom(n.view, members))
@@ -559,7 +533,6 @@ function onLogMembers(x: LogLawsWork, { members }: LogMembers, node: NodeId): vo
   }
 }
 
-/** spec/totem/properties/logs.mu:258 */
 function install(
   x: LogLawsWork,
   node: NodeId,
@@ -626,10 +599,7 @@ function install(
   )
 }
 
-/**
- * Checks that the new membership is the old one, minus the nodes that left, plus those that joined.
- * (spec/totem/properties/logs.mu:307)
- */
+/** Checks that the new membership is the old one, minus the nodes that left, plus those that joined. */
 function checkDifference(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: SortedSet<NodeId>): void {
   const old = n.members
   if (old !== null) {
@@ -644,7 +614,6 @@ function checkDifference(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, wen
 
 /**
  * Records a node's previous ring. Two members must list each other as transitional exactly if they come from the same ring.
- * (spec/totem/properties/logs.mu:316)
  */
 function recordOrigin(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: SortedSet<NodeId> | null): void {
   const m = ringRecord(x, ring)
@@ -679,7 +648,6 @@ function recordOrigin(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joine
   }
 }
 
-/** spec/totem/properties/logs.mu:375 */
 function checkQuorum(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeId>, quorate: boolean): void {
   const { state } = x
   const ring = n.ring
@@ -705,7 +673,6 @@ function checkQuorum(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet
 
 /**
  * Stores a ring's record. At most 256 rings are kept, and those with the lowest sequence number are dropped first.
- * (spec/totem/properties/logs.mu:397)
  */
 function storeRing(x: LogLawsWork, ring: Ring, m: Met): void {
   const { state } = x
@@ -716,12 +683,10 @@ function storeRing(x: LogLawsWork, ring: Ring, m: Met): void {
   state.rings = x.wrote(25, put(state.rings, ring, m))
 }
 
-/** spec/totem/properties/logs.mu:39 */
 function logged({ state }: LogLawsReading, node: NodeId): Logged {
   return get(state.nodes, node) ?? unknown_(-1)
 }
 
-/** spec/totem/properties/logs.mu:40 */
 function ringRecord({ state }: LogLawsReading, ring: Ring): Met {
   return get(state.rings, ring) ??
     Met$({
@@ -733,21 +698,17 @@ function ringRecord({ state }: LogLawsReading, ring: Ring): Met {
     })
 }
 
-/** spec/totem/properties/logs.mu:166 */
 function isIn(all: SortedSet<NodeId> | null, member: NodeId): boolean | null {
   if (all === null) return null
   return has(all, member)
 }
 
-/**
- * Tests whether the node is in Recovery and has logged an old ring for each listed member of the commit token.
- * (spec/totem/properties/logs.mu:198)
- */
+/** Tests whether the node is in Recovery and has logged an old ring for each listed member of the commit token. */
 function isWhole(n: Logged): boolean {
   return n.complete && n.place === 'Recovering' && same(toSet(n.positions), keysOf(n.olds))
 }
 
-/** Returns the transitional membership according to the commit token. (spec/totem/properties/logs.mu:221) */
+/** Returns the transitional membership according to the commit token. */
 function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(n.olds).filter(([m, old]) => same(old, get(n.olds, node)) && isIn(n.members, m) === true).map(
@@ -756,47 +717,38 @@ function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   )
 }
 
-/** spec/totem/properties/logs.mu:239 */
 function viewOf(n: Logged): SortedSet<NodeId> {
   const them = n.view
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/totem/properties/logs.mu:243 */
 function syncedOf(n: Logged): SortedSet<NodeId> {
   const them = n.synced
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/totem/properties/logs.mu:247 */
 function knowsSyncViews(n: Logged): boolean {
   return n.view !== null && n.synced !== null
 }
 
 /**
  * A synchronised member outside the transitional membership counts as having left, even if it is in the new ring.
- * (spec/totem/properties/logs.mu:249)
  */
 function leftOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(syncedOf(n), moved)
 }
 
-/** spec/totem/properties/logs.mu:250 */
 function joinedOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(viewOf(n), intersect(syncedOf(n), moved))
 }
 
-/** spec/totem/properties/logs.mu:304 */
 function hasWholeToken(n: Logged): boolean {
   return n.complete && size(n.positions) !== 0 && same(toSet(n.positions), keysOf(n.olds))
 }
 
-/**
- * Returns a placeholder for the old ring of a node that has just started. No other node shares that ring.
- * (spec/totem/properties/logs.mu:314)
- */
+/** Returns a placeholder for the old ring of a node that has just started. No other node shares that ring. */
 function justStarted(node: NodeId): Ring {
   return Ring$({ rep: node, seq: -1 })
 }
@@ -928,12 +880,11 @@ const rules: Rules<LogLawsConfig, LogLawsState> = {
   draft: (before, write) => produce<LogLawsState, Open<LogLawsState>>(before, write),
 }
 
-/** spec/totem/properties/logs.mu:23 */
 export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'totem/properties/logs',
-  hash: 'bed61208cbd1809588d2ed23a9dd10e6db15a53e250913bd01406ee5304a54a0',
+  hash: $hashes['totem/properties/logs.LogLaws'],
   config: settings.fields,
   phases: [],
   state: rules.state,

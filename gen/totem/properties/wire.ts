@@ -33,6 +33,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type CommitToken,
   CommitTokenShape,
@@ -61,48 +62,35 @@ const { int, itemAt, max, min, mod, range, round, valueAt } = partialOps(file)
 
 /**
  * A datagram was sent by the node that the signal is `at`. `dest` is None until the receiver has sent a datagram itself. Each
- * retransmission is a signal too. (spec/totem/properties/wire.mu:15)
+ * retransmission is a signal too.
  */
 export type TokenSent = Rec & { readonly kind: 'TokenSent'; readonly token: Token; readonly dest: NodeId | null }
 
 /**
  * `at` is the node that sent this copy, which need not be the originator. `path` identifies the destination address.
- * (spec/totem/properties/wire.mu:17)
  */
 export type McastSent = Rec & { readonly kind: 'McastSent'; readonly of: Mcasted; readonly path: number }
 
-/** spec/totem/properties/wire.mu:18 */
 export type JoinSent = Rec & { readonly kind: 'JoinSent'; readonly join: Join }
 
-/** spec/totem/properties/wire.mu:19 */
 export type CommitTokenSent = Rec & {
   readonly kind: 'CommitTokenSent'
   readonly token: CommitToken
   readonly dest: NodeId | null
 }
 
-/** spec/totem/properties/wire.mu:20 */
 export type MergeDetectSent = Rec & { readonly kind: 'MergeDetectSent'; readonly ring: Ring }
 
-/** spec/totem/properties/wire.mu:21 */
 export type HoldCancelSent = Rec & { readonly kind: 'HoldCancelSent'; readonly ring: Ring }
 
-/**
- * A datagram arrived at a node. These signals occur only if the capture shows both ends of the path.
- * (spec/totem/properties/wire.mu:23)
- */
+/** A datagram arrived at a node. These signals occur only if the capture shows both ends of the path. */
 export type TokenArrived = Rec & { readonly kind: 'TokenArrived'; readonly token: Token }
 
-/** spec/totem/properties/wire.mu:24 */
 export type McastArrived = Rec & { readonly kind: 'McastArrived'; readonly of: Mcasted }
 
-/** spec/totem/properties/wire.mu:26 */
 export type Passed = Rec & { readonly token: Token; readonly sender: NodeId; readonly dest: NodeId | null }
 
-/**
- * The observations about one ring. An initial value of 0 or -1 means that nothing was seen yet.
- * (spec/totem/properties/wire.mu:29)
- */
+/** The observations about one ring. An initial value of 0 or -1 means that nothing was seen yet. */
 export type Watched = Rec & {
   readonly born: number
   readonly members: List<NodeId>
@@ -227,20 +215,17 @@ const Watched$ = maker<Watched>(
   'firstPlain',
 )
 
-/** spec/totem/properties/wire.mu:54 */
 export function isOld(m: Mcasted): boolean {
   return m.body.kind === 'Old'
 }
 
 /**
  * Returns the sender of a hop. The representative sends hop 0, and the members follow in ring order. A commit token starts at hop 1.
- * (spec/totem/properties/wire.mu:57)
  */
 export function turnOf(members: List<NodeId>, hop: number): NodeId {
   return itemAt(members, mod(hop, size(members), '57:58'), '57:50')
 }
 
-/** spec/totem/properties/wire.mu:59 */
 export function sameEntry(a: Entry, b: Entry): boolean {
   return same(a.oldRing, b.oldRing) && a.aru === b.aru && a.delivered === b.delivered
 }
@@ -300,7 +285,6 @@ function react(name: string): Reaction<WireLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/properties/wire.mu:120 */
 function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
@@ -352,7 +336,6 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   noteRingSeq(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:175 */
 function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, token.ring)
@@ -362,7 +345,6 @@ function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId):
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:184 */
 function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, of2.ring)
@@ -411,7 +393,6 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
   noteRingSeq(x, node, of2.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:261 */
 function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, of2.ring)
@@ -421,7 +402,6 @@ function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId
   } else {}
 }
 
-/** spec/totem/properties/wire.mu:269 */
 function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   const { state } = x
   x.assert(38, 'ringSeqNeverFalls', join.ringSeq >= (get(state.said, node) ?? 0))
@@ -433,7 +413,6 @@ function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   }
 }
 
-/** spec/totem/properties/wire.mu:280 */
 function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
@@ -461,7 +440,6 @@ function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, no
   noteRingSeq(x, node, token.ring.seq)
 }
 
-/** spec/totem/properties/wire.mu:305 */
 function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: NodeId): void {
   const { state } = x
   x.assert(51, 'leftForGood', ring.seq > (get(state.leftAt, node) ?? -1))
@@ -471,13 +449,11 @@ function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: Nod
 
 /**
  * A node may send this for a ring that it has left, since it does not know whether the token is still held there.
- * (spec/totem/properties/wire.mu:311)
  */
 function onHoldCancelSent(x: WireLawsWork, { ring }: HoldCancelSent, node: NodeId): void {
   x.assert(53, 'ofTheRing', mayBeOf(node, watched(x, ring).members))
 }
 
-/** spec/totem/properties/wire.mu:315 */
 function noteRingSeq(x: WireLawsWork, node: NodeId, seq: number): void {
   const { state } = x
   if (x.asked(0, (get(state.said, node) ?? -1) < seq)) {
@@ -487,7 +463,6 @@ function noteRingSeq(x: WireLawsWork, node: NodeId, seq: number): void {
 
 /**
  * Stores a ring's record. At most 32 rings are kept, because no join ends a ring whose members have all crashed.
- * (spec/totem/properties/wire.mu:320)
  */
 function storeRing(x: WireLawsWork, ring: Ring, w: Watched): void {
   const { state } = x
@@ -501,10 +476,7 @@ function storeRing(x: WireLawsWork, ring: Ring, w: Watched): void {
   state.rings = x.wrote(6, put(state.rings, ring, w))
 }
 
-/**
- * Drops each ring that all its members have left. If the members are unknown, the representative alone counts.
- * (spec/totem/properties/wire.mu:332)
- */
+/** Drops each ring that all its members have left. If the members are unknown, the representative alone counts. */
 function forget(x: WireLawsWork): void {
   const { state } = x
   state.rings = x.wrote(
@@ -518,7 +490,6 @@ function forget(x: WireLawsWork): void {
   )
 }
 
-/** spec/totem/properties/wire.mu:71 */
 function watched({ state }: WireLawsReading, ring: Ring): Watched {
   return get(state.rings, ring) ??
     Watched$({
@@ -538,29 +509,25 @@ function watched({ state }: WireLawsReading, ring: Ring): Watched {
     })
 }
 
-/** spec/totem/properties/wire.mu:89 */
 function mayBeOf(node: NodeId, members: List<NodeId>): boolean {
   return size(members) === 0 || includes(members, node)
 }
 
-/** Whether `node` may have been sent the token of this hop. (spec/totem/properties/wire.mu:91) */
+/** Whether `node` may have been sent the token of this hop. */
 function mayHold(w: Watched, hop: number, node: NodeId): boolean {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return true
   return given2.dest === null || given2.dest === node
 }
 
-/** Returns the receiver of the highest token seen. (spec/totem/properties/wire.mu:99) */
+/** Returns the receiver of the highest token seen. */
 function holder(w: Watched): NodeId | null {
   const given2 = get(w.tokens, w.top)
   if (given2 === null) return null
   return size(w.members) !== 0 ? turnOf(w.members, int(w.top + 1, '103:65')) : given2.dest
 }
 
-/**
- * Returns the `seq` of the token of this hop, or -1 if that token is unknown.
- * (spec/totem/properties/wire.mu:107)
- */
+/** Returns the `seq` of the token of this hop, or -1 if that token is unknown. */
 function countOf(w: Watched, hop: number): number {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return -1
@@ -569,23 +536,19 @@ function countOf(w: Watched, hop: number): number {
 
 /**
  * Returns the hop up to which all sequence numbers belong to encapsulated old messages. A member stays in Recovery for its first
- * four visits, and for four more after a token with `moreOld`. (spec/totem/properties/wire.mu:116)
+ * four visits, and for four more after a token with `moreOld`.
  */
 function recoveryUntil(w: Watched): number {
   return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '116:76')
 }
 
-/** spec/totem/properties/wire.mu:155 */
 function isSame(w: Watched, token: Token, node: NodeId): boolean {
   const given2 = get(w.tokens, token.hop)
   if (given2 === null) return true
   return same(given2.token, token) && given2.sender === node
 }
 
-/**
- * Tests whether the token's `seq` is at least that of earlier hops, and at most that of later ones.
- * (spec/totem/properties/wire.mu:163)
- */
+/** Tests whether the token's `seq` is at least that of earlier hops, and at most that of later ones. */
 function inLine(w: Watched, token: Token): boolean {
   if (token.hop > w.top) {
     return countOf(w, w.top) <= token.seq
@@ -593,22 +556,17 @@ function inLine(w: Watched, token: Token): boolean {
   return pairs(w.tokens).every(([h, p]) => h < token.hop ? p.token.seq <= token.seq : p.token.seq >= token.seq)
 }
 
-/** spec/totem/properties/wire.mu:167 */
 function madeBy(w: Watched, seq: number, node: NodeId): boolean {
   const m = get(w.mcasts, seq)
   if (m === null) return true
   return m.from === node
 }
 
-/** spec/totem/properties/wire.mu:180 */
 function sentAs(w: Watched, token: Token): boolean {
   return same(valueAt(w.tokens, token.hop, '180:52').token, token)
 }
 
-/**
- * These return the originator's previous and next message, if all messages in between were captured.
- * (spec/totem/properties/wire.mu:226)
- */
+/** These return the originator's previous and next message, if all messages in between were captured. */
 function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
   let seq: number = int(of2.seq - 1, '227:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
@@ -618,7 +576,6 @@ function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | nu
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:231 */
 function firstAfter(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
   let seq: number = int(of2.seq + 1, '232:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
@@ -628,7 +585,6 @@ function firstAfter(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | nu
   return get(all, seq)
 }
 
-/** spec/totem/properties/wire.mu:236 */
 function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId): boolean {
   const m = get(all, seq)
   if (m === null) return false
@@ -637,13 +593,11 @@ function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId)
 
 /**
  * Only an announced continuation is required. An unannounced one is allowed, since a message may have begun on an older ring.
- * (spec/totem/properties/wire.mu:244)
  */
 function isContinued(first2: Mcasted | null, second: Mcasted | null): boolean {
   return goesOn(first2) === 0 || second === null || continues(second) === goesOn(first2)
 }
 
-/** spec/totem/properties/wire.mu:246 */
 function goesOn(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -654,7 +608,6 @@ function goesOn(m: Mcasted | null): number {
   return 0
 }
 
-/** spec/totem/properties/wire.mu:253 */
 function continues(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -740,12 +693,11 @@ const rules: Rules<WireLawsConfig, WireLawsState> = {
   draft: (before, write) => produce<WireLawsState, Open<WireLawsState>>(before, write),
 }
 
-/** spec/totem/properties/wire.mu:61 */
 export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'totem/properties/wire',
-  hash: '39d6184f21bc1e0d6820d857d96b3f7def1097b9b6044307f3c2a1bad32bb010',
+  hash: $hashes['totem/properties/wire.WireLaws'],
   config: settings.fields,
   phases: [],
   state: rules.state,

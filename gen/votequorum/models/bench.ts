@@ -17,6 +17,7 @@ import {
 import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Hold, HoldShape, type Release, ReleaseShape } from '../../totem/sync.ts'
 import {
   type Deliver,
@@ -67,7 +68,7 @@ import {
 
 const file = 'spec/votequorum/models/bench.mu'
 
-/** The signals of `Votequorum`, in short. (spec/votequorum/models/bench.mu:10) */
+/** The signals of `Votequorum`, in short. */
 export type VoteOutput =
   | Rec & { readonly kind: 'Casts'; readonly payload: Payload }
   | Rec & { readonly kind: 'Answers'; readonly request: Request; readonly answer: Answer }
@@ -99,19 +100,13 @@ export type VoteOutput =
   | Rec & { readonly kind: 'ReleasesSync'; readonly service: number }
   | Rec & { readonly kind: 'Exits' }
 
-/** Moves the outputs since the last `Collect` to `outputs`. (spec/votequorum/models/bench.mu:25) */
+/** Moves the outputs since the last `Collect` to `outputs`. */
 export type Collect = Rec & { readonly kind: 'Collect' }
 
-/**
- * Delivers the node's own multicasts, including those that their delivery causes.
- * (spec/votequorum/models/bench.mu:27)
- */
+/** Delivers the node's own multicasts, including those that their delivery causes. */
 export type Echo = Rec & { readonly kind: 'Echo' }
 
-/**
- * Installs a ring, on which the other members report one vote and these expected votes. A `Collect` follows.
- * (spec/votequorum/models/bench.mu:29)
- */
+/** Installs a ring, on which the other members report one vote and these expected votes. A `Collect` follows. */
 export type FormRing = Rec & {
   readonly kind: 'FormRing'
   readonly seq: number
@@ -197,32 +192,26 @@ const HoldsSync$ = maker<VoteOutput>('kind', 'service')
 const ReleasesSync$ = maker<VoteOutput>('kind', 'service')
 const Exits$ = maker<VoteOutput>('kind')
 
-/** spec/votequorum/models/bench.mu:77 */
 export function ringNumber(seq: number): Ring {
   return Ring$({ rep: 1, seq })
 }
 
-/** spec/votequorum/models/bench.mu:78 */
 export function nodeInfo(node: NodeId, votes: number, expected: number, flags: SortedSet<Flag>): Payload {
   return NodeInfo$({ kind: 'NodeInfo', about: node, votes, expected, flags })
 }
 
-/** spec/votequorum/models/bench.mu:80 */
 export function deviceInfo(votes: number): Payload {
   return NodeInfo$({ kind: 'NodeInfo', about: null, votes, expected: 0, flags: emptySet<Flag>() })
 }
 
-/** spec/votequorum/models/bench.mu:81 */
 export function deviceWith(votes: number | null): Device | null {
   return Device$({ votes, timeout: 2000, syncTimeout: 5000 })
 }
 
-/** spec/votequorum/models/bench.mu:82 */
 export function nodelist(votes: SortedMap<NodeId, number>): Settings_ {
   return Settings$({ votes, expectedVotes: null, twoNode: false, device: null })
 }
 
-/** spec/votequorum/models/bench.mu:84 */
 export function memberships(): SortedSet<SortedSet<NodeId>> {
   return setOf<SortedSet<NodeId>>([setOf<NodeId>([1]), setOf<NodeId>([1, 2]), setOf<NodeId>([1, 2, 3])])
 }
@@ -282,14 +271,12 @@ function react(name: string): Reaction<VoteBenchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/bench.mu:37 */
 function onCollect(x: VoteBenchWork): void {
   const { state } = x
   state.outputs = x.wrote(1, state.recorded)
   state.recorded = x.wrote(2, List.of<VoteOutput>())
 }
 
-/** spec/votequorum/models/bench.mu:41 */
 function onEcho(x: VoteBenchWork): void {
   const { self, state } = x
   if (!x.asked(3, first(state.unsent) !== null)) return x.refuse(3) // all multicasts are delivered
@@ -301,7 +288,6 @@ function onEcho(x: VoteBenchWork): void {
   } else {}
 }
 
-/** spec/votequorum/models/bench.mu:47 */
 function onFormRing(x: VoteBenchWork, { seq, members, expected }: FormRing): void {
   const { self } = x
   x.emit(Regular$({ kind: 'Regular', ring: ringNumber(seq), members }))
@@ -312,69 +298,56 @@ function onFormRing(x: VoteBenchWork, { seq, members, expected }: FormRing): voi
   x.emit(Collect$({ kind: 'Collect' }))
 }
 
-/** spec/votequorum/models/bench.mu:56 */
 function onMulticast(x: VoteBenchWork, { payload }: Multicast): void {
   const { state } = x
   state.unsent = x.wrote(5, append(state.unsent, payload))
   note(x, Casts$({ kind: 'Casts', payload }))
 }
 
-/** spec/votequorum/models/bench.mu:60 */
 function onAnswered(x: VoteBenchWork, { request, answer }: Answered): void {
   note(x, Answers$({ kind: 'Answers', request, answer }))
 }
 
-/** spec/votequorum/models/bench.mu:61 */
 function onQuorumChanged(x: VoteBenchWork, { quorate, total, quorum, expected }: QuorumChanged): void {
   note(x, Decides$({ kind: 'Decides', quorate, total, quorum, expected }))
 }
 
-/** spec/votequorum/models/bench.mu:64 */
 function onQuorumReported(x: VoteBenchWork, { verdict }: QuorumReported): void {
   note(x, Shows$({ kind: 'Shows', ring: verdict.ring.seq, quorate: verdict.quorate }))
 }
 
-/** spec/votequorum/models/bench.mu:65 */
 function onExpectedVotesChanged(x: VoteBenchWork, { expected }: ExpectedVotesChanged): void {
   note(x, Expects$({ kind: 'Expects', votes: expected }))
 }
 
-/** spec/votequorum/models/bench.mu:66 */
 function onNodeListChanged(x: VoteBenchWork, { members }: NodeListChanged): void {
   note(x, ListsNodes$({ kind: 'ListsNodes', members }))
 }
 
-/** spec/votequorum/models/bench.mu:67 */
 function onVotesReported(x: VoteBenchWork, { votes, nodes, undecided }: VotesReported): void {
   note(x, Counts$({ kind: 'Counts', votes, nodes, undecided }))
 }
 
-/** spec/votequorum/models/bench.mu:68 */
 function onInfo(x: VoteBenchWork, info: Info): void {
   note(x, Describes$({ kind: 'Describes', node: info.node, state: info.state, votes: info.votes, total: info.total }))
 }
 
-/** spec/votequorum/models/bench.mu:69 */
 function onNoInfo(x: VoteBenchWork, { node }: NoInfo): void {
   note(x, KnowsNot$({ kind: 'KnowsNot', node }))
 }
 
-/** spec/votequorum/models/bench.mu:70 */
 function onHold(x: VoteBenchWork, { service }: Hold): void {
   note(x, HoldsSync$({ kind: 'HoldsSync', service }))
 }
 
-/** spec/votequorum/models/bench.mu:71 */
 function onRelease(x: VoteBenchWork, { service }: Release): void {
   note(x, ReleasesSync$({ kind: 'ReleasesSync', service }))
 }
 
-/** spec/votequorum/models/bench.mu:72 */
 function onLeave(x: VoteBenchWork): void {
   note(x, Exits$({ kind: 'Exits' }))
 }
 
-/** spec/votequorum/models/bench.mu:55 */
 function note(x: VoteBenchWork, output: VoteOutput): void {
   const { state } = x
   state.recorded = x.wrote(0, append(state.recorded, output))
@@ -406,7 +379,6 @@ const rules: Rules<VoteBenchConfig, VoteBenchState> = {
   draft: (before, write) => produce<VoteBenchState, Open<VoteBenchState>>(before, write),
 }
 
-/** spec/votequorum/models/bench.mu:31 */
 export const VoteBench: Machine<VoteBenchConfig, VoteBenchState, {
   hears: Collect
     | Echo
@@ -429,7 +401,7 @@ export const VoteBench: Machine<VoteBenchConfig, VoteBenchState, {
   kind: 'machine',
   name: 'VoteBench',
   module: 'votequorum/models/bench',
-  hash: '2db7ebbd3f477fa9a953b24ef7be01615c2ecb2ba8426c15e941fe5e73b0126a',
+  hash: $hashes['votequorum/models/bench.VoteBench'],
   config: settings.fields,
   phases: [],
   state: rules.state,

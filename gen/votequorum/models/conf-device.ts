@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -50,28 +51,20 @@ import {
 
 const file = 'spec/votequorum/models/conf-device.mu'
 
-/** A partition of the network, which may include the arbiter. (spec/votequorum/models/conf-device.mu:15) */
+/** A partition of the network, which may include the arbiter. */
 export type Met = Rec & { readonly kind: 'Met'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/votequorum/models/conf-device.mu:16 */
 export type Say = Rec & { readonly kind: 'Say'; readonly payload: Payload }
 
-/** spec/votequorum/models/conf-device.mu:17 */
 export type Hear = Rec & { readonly kind: 'Hear'; readonly payload: Payload; readonly from: NodeId }
 
-/**
- * The client signals to itself that votequorum has the device's vote for the next ring.
- * (spec/votequorum/models/conf-device.mu:19)
- */
+/** The client signals to itself that votequorum has the device's vote for the next ring. */
 export type Polled = Rec & { readonly kind: 'Polled' }
 
-/** All nodes are in one ring. (spec/votequorum/models/conf-device.mu:21) */
+/** All nodes are in one ring. */
 export type AllMet = Rec & { readonly kind: 'AllMet' }
 
-/**
- * An input from the environment: this node loses its connection to the arbiter.
- * (spec/votequorum/models/conf-device.mu:23)
- */
+/** An input from the environment: this node loses its connection to the arbiter. */
 export type LoseArbiter = Rec & { readonly kind: 'LoseArbiter' }
 
 export const MetShape: RecordShape = {
@@ -167,7 +160,6 @@ function reactOfDeviceClient(name: string): Reaction<DeviceClientWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:46 */
 function onStart(x: DeviceClientWork): void {
   x.emit(RegisterDevice$({ kind: 'RegisterDevice', name: 'device' }))
 }
@@ -175,7 +167,6 @@ function onStart(x: DeviceClientWork): void {
 /**
  * Before the first ring, messages are delivered only locally. So are messages about the device, which is the same on all nodes. A
  * `NodeInfo` just before a new ring is dropped, because it is sent again on that ring.
- * (spec/votequorum/models/conf-device.mu:49)
  */
 function onMulticast(x: DeviceClientWork, { payload }: Multicast): void {
   const { self, state } = x
@@ -187,12 +178,10 @@ function onMulticast(x: DeviceClientWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/votequorum/models/conf-device.mu:57 */
 function onHear(x: DeviceClientWork, { payload, from: from2 }: Hear): void {
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/votequorum/models/conf-device.mu:59 */
 function onMet(x: DeviceClientWork, { members: all }: Met): void {
   const { config, state } = x
   if (x.asked(2, has(all, config.arbiter) && !state.votes)) {
@@ -212,19 +201,16 @@ function onMet(x: DeviceClientWork, { members: all }: Met): void {
   }
 }
 
-/** spec/votequorum/models/conf-device.mu:71 */
 function onPolled(x: DeviceClientWork): void {
   const { state } = x
   state.joining = x.wrote(9, false)
   x.emit(Regular$({ kind: 'Regular', ring: own(x), members: state.members }))
 }
 
-/** spec/votequorum/models/conf-device.mu:75 */
 function onNodeListChanged(x: DeviceClientWork): void {
   poll(x)
 }
 
-/** spec/votequorum/models/conf-device.mu:76 */
 function onLoseArbiter(x: DeviceClientWork): void {
   const { state } = x
   if (!x.asked(10, state.connected)) return x.refuse(10) // it was lost before
@@ -232,13 +218,11 @@ function onLoseArbiter(x: DeviceClientWork): void {
   poll(x)
 }
 
-/** spec/votequorum/models/conf-device.mu:82 */
 function poll(x: DeviceClientWork): void {
   const { state } = x
   x.emit(PollDevice$({ kind: 'PollDevice', name: 'device', castsVote: state.votes && state.connected, ring: own(x) }))
 }
 
-/** spec/votequorum/models/conf-device.mu:44 */
 function own({ self }: DeviceClientGiven): Ring {
   return Ring$({ rep: self, seq: 0 })
 }
@@ -286,7 +270,6 @@ const rulesOfDeviceClient: Rules<DeviceClientConfig, DeviceClientState> = {
 /**
  * The quorum device's client on a node, between the network and votequorum. The ring is the partition without the arbiter. The client
  * registers before the first ring, and polls before votequorum counts the votes of a new ring, as corosync waits for that poll.
- * (spec/votequorum/models/conf-device.mu:27)
  */
 export const DeviceClient: Machine<DeviceClientConfig, DeviceClientState, {
   hears: Multicast | Hear | Met | Polled | NodeListChanged | LoseArbiter,
@@ -296,7 +279,7 @@ export const DeviceClient: Machine<DeviceClientConfig, DeviceClientState, {
   kind: 'machine',
   name: 'DeviceClient',
   module: 'votequorum/models/conf-device',
-  hash: '67e10f945e42750498ff1bd7e3904e57b3624ab9173eed9554ec3f0f917e22fa',
+  hash: $hashes['votequorum/models/conf-device.DeviceClient'],
   config: settingsOfDeviceClient.fields,
   phases: [],
   state: rulesOfDeviceClient.state,
@@ -346,12 +329,10 @@ function reactOfArbiter(name: string): Reaction<ArbiterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:87 */
 function onMetOfArbiter(x: ArbiterWork): void {
   x.ignore('the arbiter votes by being in the partition')
 }
 
-/** spec/votequorum/models/conf-device.mu:88 */
 function onHearOfArbiter(x: ArbiterWork): void {
   x.ignore('the arbiter ignores messages between nodes')
 }
@@ -371,15 +352,12 @@ const rulesOfArbiter: Rules<ArbiterConfig, ArbiterState> = {
   draft: (before, write) => produce<ArbiterState, Open<ArbiterState>>(before, write),
 }
 
-/**
- * The arbiter has no behaviour: its presence in a partition is its vote.
- * (spec/votequorum/models/conf-device.mu:86)
- */
+/** The arbiter has no behaviour: its presence in a partition is its vote. */
 export const Arbiter: Machine<ArbiterConfig, ArbiterState, { hears: Met | Hear, emits: never, messages: never }> = {
   kind: 'machine',
   name: 'Arbiter',
   module: 'votequorum/models/conf-device',
-  hash: '2c70eeb49ec30b8641c1ef41cbf7c19d94dad79b5746bb40fc81a0d0492e245b',
+  hash: $hashes['votequorum/models/conf-device.Arbiter'],
   config: settingsOfArbiter.fields,
   phases: [],
   state: rulesOfArbiter.state,
@@ -431,7 +409,6 @@ function reactOfTogether(name: string): Reaction<TogetherWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-device.mu:176 */
 function onAllMet(x: TogetherWork, node: NodeId): void {
   const { state } = x
   state.once = x.wrote(0, true)
@@ -456,15 +433,12 @@ const rulesOfTogether: Rules<TogetherConfig, TogetherState> = {
   draft: (before, write) => produce<TogetherState, Open<TogetherState>>(before, write),
 }
 
-/**
- * Records whether all nodes were ever in one ring, which is the condition that wait_for_all should wait for.
- * (spec/votequorum/models/conf-device.mu:172)
- */
+/** Records whether all nodes were ever in one ring, which is the condition that wait_for_all should wait for. */
 export const Together: Machine<TogetherConfig, TogetherState> = {
   kind: 'monitor',
   name: 'Together',
   module: 'votequorum/models/conf-device',
-  hash: '2633d7525543a0ae8abb0665118ae6c350489db64bbd8637d497deb49345434b',
+  hash: $hashes['votequorum/models/conf-device.Together'],
   config: settingsOfTogether.fields,
   phases: [],
   state: rulesOfTogether.state,

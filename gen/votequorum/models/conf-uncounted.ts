@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import type { SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /**
@@ -63,13 +64,11 @@ function react(name: string): Reaction<UncountedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf-uncounted.mu:12 */
 function onStart(x: UncountedWork): void {
   const { state } = x
   state.quorate = x.wrote(0, true)
 }
 
-/** spec/votequorum/models/conf-uncounted.mu:13 */
 function onRegular(x: UncountedWork, { members: view }: Regular): void {
   const { state } = x
   state.current = x.wrote(1, view)
@@ -96,12 +95,12 @@ const rules: Rules<UncountedConfig, UncountedState> = {
   draft: (before, write) => produce<UncountedState, Open<UncountedState>>(before, write),
 }
 
-/** Corosync's quorum service by itself. (spec/votequorum/models/conf-uncounted.mu:7) */
+/** Corosync's quorum service by itself. */
 export const Uncounted: Machine<UncountedConfig, UncountedState, { hears: Regular, emits: never, messages: never }> = {
   kind: 'machine',
   name: 'Uncounted',
   module: 'votequorum/models/conf-uncounted',
-  hash: 'e1a6fadf7f43b436bf0f2a46beb8f1b04a7978c7d38461ac9b06ae2a7d0f437c',
+  hash: $hashes['votequorum/models/conf-uncounted.Uncounted'],
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
@@ -30,7 +31,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 
 const file = 'spec/votequorum/models/conf.mu'
 
-/** The status of a node, as `corosync-quorumtool -s` shows it. (spec/votequorum/models/conf.mu:118) */
+/** The status of a node, as `corosync-quorumtool -s` shows it. */
 export type Status = Rec & {
   readonly quorate: boolean
   readonly expected: number
@@ -54,7 +55,6 @@ export const StatusShape: RecordShape = {
   ],
 }
 
-/** spec/votequorum/models/conf.mu:134 */
 export function flag(shown: boolean, name2: string): List<string> {
   return shown ? List.of<string>(name2) : List.of<string>()
 }
@@ -94,7 +94,6 @@ function react(name: string): Reaction<FormedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/conf.mu:19 */
 function onQuorumChanged(x: FormedWork, { quorate }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, quorate)) {
@@ -122,15 +121,12 @@ const rules: Rules<FormedConfig, FormedState> = {
   draft: (before, write) => produce<FormedState, Open<FormedState>>(before, write),
 }
 
-/**
- * Records whether any node was ever quorate, which excludes the wait of wait_for_all at the first boot.
- * (spec/votequorum/models/conf.mu:15)
- */
+/** Records whether any node was ever quorate, which excludes the wait of wait_for_all at the first boot. */
 export const Formed: Machine<FormedConfig, FormedState> = {
   kind: 'monitor',
   name: 'Formed',
   module: 'votequorum/models/conf',
-  hash: 'e2621f52b27b57bd2c20061ce0aeeb4deba65b7f66b1a089852d22d055632f8d',
+  hash: $hashes['votequorum/models/conf.Formed'],
   config: settings.fields,
   phases: [],
   state: rules.state,

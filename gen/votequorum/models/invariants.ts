@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type NodeListChanged,
   NodeListChangedShape,
@@ -78,14 +79,12 @@ function reactOfSteady(name: string): Reaction<SteadyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/invariants.mu:29 */
 function onQuorumChanged(x: SteadyWork, { quorum }: QuorumChanged, node: NodeId): void {
   const { state } = x
   x.assert(0, 'neverFalls', (get(state.last, node) ?? 0) <= quorum)
   state.last = x.wrote(1, put(state.last, node, quorum))
 }
 
-/** spec/votequorum/models/invariants.mu:33 */
 function onCrash(x: SteadyWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(2, dropKeys(state.last, setOf<NodeId>([node])))
@@ -112,12 +111,12 @@ const rulesOfSteady: Rules<SteadyConfig, SteadyState> = {
   draft: (before, write) => produce<SteadyState, Open<SteadyState>>(before, write),
 }
 
-/** VQ3 (spec/votequorum/models/invariants.mu:25) */
+/** VQ3 */
 export const Steady: Machine<SteadyConfig, SteadyState> = {
   kind: 'monitor',
   name: 'Steady',
   module: 'votequorum/models/invariants',
-  hash: 'd33138146c8c4dabc6e883105878879bc94d60b174295e8ca6f442a31354e5eb',
+  hash: $hashes['votequorum/models/invariants.Steady'],
   config: settingsOfSteady.fields,
   phases: [],
   state: rulesOfSteady.state,
@@ -174,13 +173,11 @@ function reactOfAnnounced(name: string): Reaction<AnnouncedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/invariants.mu:42 */
 function onNodeListChanged(x: AnnouncedWork, node: NodeId): void {
   const { state } = x
   state.syncing = x.wrote(0, union(state.syncing, setOf<NodeId>([node])))
 }
 
-/** spec/votequorum/models/invariants.mu:43 */
 function onQuorumChangedOfAnnounced(x: AnnouncedWork, { quorate }: QuorumChanged, node: NodeId): void {
   const { state } = x
   x.assert(1, 'onlyNews', has(state.syncing, node) || get(state.last, node) !== quorate)
@@ -188,7 +185,6 @@ function onQuorumChangedOfAnnounced(x: AnnouncedWork, { quorate }: QuorumChanged
   state.last = x.wrote(3, put(state.last, node, quorate))
 }
 
-/** spec/votequorum/models/invariants.mu:48 */
 function onCrashOfAnnounced(x: AnnouncedWork, node: NodeId): void {
   const { state } = x
   state.syncing = x.wrote(4, without(state.syncing, setOf<NodeId>([node])))
@@ -220,15 +216,12 @@ const rulesOfAnnounced: Rules<AnnouncedConfig, AnnouncedState> = {
   draft: (before, write) => produce<AnnouncedState, Open<AnnouncedState>>(before, write),
 }
 
-/**
- * VQ7: a node announces its quorum state once when a ring is activated, and afterwards only when it changes.
- * (spec/votequorum/models/invariants.mu:37)
- */
+/** VQ7: a node announces its quorum state once when a ring is activated, and afterwards only when it changes. */
 export const Announced: Machine<AnnouncedConfig, AnnouncedState> = {
   kind: 'monitor',
   name: 'Announced',
   module: 'votequorum/models/invariants',
-  hash: '2726947cf463f32713bc949248d08ec8e400ba5bc4eb1df3ac2063772c31b6dd',
+  hash: $hashes['votequorum/models/invariants.Announced'],
   config: settingsOfAnnounced.fields,
   phases: [],
   state: rulesOfAnnounced.state,
@@ -280,7 +273,6 @@ function reactOfContinuity(name: string): Reaction<ContinuityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/invariants.mu:59 */
 function onQuorumChangedOfContinuity(x: ContinuityWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, quorate)) {
@@ -310,12 +302,12 @@ const rulesOfContinuity: Rules<ContinuityConfig, ContinuityState> = {
   draft: (before, write) => produce<ContinuityState, Open<ContinuityState>>(before, write),
 }
 
-/** VQ10 (spec/votequorum/models/invariants.mu:55) */
+/** VQ10 */
 export const Continuity: Machine<ContinuityConfig, ContinuityState> = {
   kind: 'monitor',
   name: 'Continuity',
   module: 'votequorum/models/invariants',
-  hash: '6f2d39eeda4f3d7e2c4d452d09f272b1a12c9d1c22454b73c2b82b4628468bde',
+  hash: $hashes['votequorum/models/invariants.Continuity'],
   config: settingsOfContinuity.fields,
   phases: [],
   state: rulesOfContinuity.state,

@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -40,19 +41,14 @@ import { type ExpectedVotesChanged, ExpectedVotesChangedShape } from '../../vote
 const file = 'spec/votequorum/models/kills.mu'
 const { int } = partialOps(file)
 
-/** spec/votequorum/models/kills.mu:10 */
 export type VoterJoins = Rec & { readonly kind: 'VoterJoins' }
 
-/** spec/votequorum/models/kills.mu:11 */
 export type VoterRing = Rec & { readonly kind: 'VoterRing'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/votequorum/models/kills.mu:12 */
 export type VoterSends = Rec & { readonly kind: 'VoterSends'; readonly payload: Payload }
 
-/** spec/votequorum/models/kills.mu:13 */
 export type VoterReceives = Rec & { readonly kind: 'VoterReceives'; readonly payload: Payload; readonly sender: NodeId }
 
-/** spec/votequorum/models/kills.mu:14 */
 export type VoterLost = Rec & { readonly kind: 'VoterLost'; readonly peer: NodeId }
 
 export const VoterJoinsShape: RecordShape = { kind: 'record', name: 'VoterJoins', tag: true, fields: [] }
@@ -133,25 +129,21 @@ function reactOfVoteSequencer(name: string): Reaction<VoteSequencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/kills.mu:21 */
 function onVoterJoins(x: VoteSequencerWork, peer: NodeId): void {
   const { state } = x
   form(x, union(state.joined, setOf<NodeId>([peer])))
 }
 
-/** spec/votequorum/models/kills.mu:22 */
 function onVoterLost(x: VoteSequencerWork, { peer }: VoterLost): void {
   const { state } = x
   form(x, without(state.joined, setOf<NodeId>([peer])))
 }
 
-/** spec/votequorum/models/kills.mu:28 */
 function onVoterSends(x: VoteSequencerWork, { payload }: VoterSends, peer: NodeId): void {
   const { state } = x
   x.send(VoterReceives$({ kind: 'VoterReceives', payload, sender: peer }), state.joined)
 }
 
-/** spec/votequorum/models/kills.mu:23 */
 function form(x: VoteSequencerWork, members: SortedSet<NodeId>): void {
   const { self, state } = x
   state.joined = x.wrote(0, members)
@@ -180,7 +172,6 @@ const rulesOfVoteSequencer: Rules<VoteSequencerConfig, VoteSequencerState> = {
   draft: (before, write) => produce<VoteSequencerState, Open<VoteSequencerState>>(before, write),
 }
 
-/** spec/votequorum/models/kills.mu:16 */
 export const VoteSequencer: Machine<VoteSequencerConfig, VoteSequencerState, {
   hears: VoterLost,
   emits: never,
@@ -189,7 +180,7 @@ export const VoteSequencer: Machine<VoteSequencerConfig, VoteSequencerState, {
   kind: 'machine',
   name: 'VoteSequencer',
   module: 'votequorum/models/kills',
-  hash: 'edf41090299e3576700f1ed265ac2a4ba3ca618f7e1870944c6a70f9f65f0627',
+  hash: $hashes['votequorum/models/kills.VoteSequencer'],
   config: settingsOfVoteSequencer.fields,
   phases: [],
   state: rulesOfVoteSequencer.state,
@@ -245,26 +236,22 @@ function reactOfVoterPort(name: string): Reaction<VoterPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/kills.mu:38 */
 function onStart(x: VoterPortWork): void {
   const { config } = x
   x.send(VoterJoins$({ kind: 'VoterJoins' }), config.sequencer)
 }
 
-/** spec/votequorum/models/kills.mu:39 */
 function onVoterRing(x: VoterPortWork, { ring, members }: VoterRing): void {
   const { state } = x
   state.onRing = x.wrote(0, true)
   x.emit(Regular$({ kind: 'Regular', ring, members }))
 }
 
-/** spec/votequorum/models/kills.mu:43 */
 function onMulticast(x: VoterPortWork, { payload }: Multicast): void {
   const { config } = x
   x.send(VoterSends$({ kind: 'VoterSends', payload }), config.sequencer)
 }
 
-/** spec/votequorum/models/kills.mu:44 */
 function onVoterReceives(x: VoterPortWork, { payload, sender }: VoterReceives): void {
   const { state } = x
   if (!x.asked(1, state.onRing)) return x.refuse(1) // the message was sent to the previous incarnation
@@ -293,7 +280,6 @@ const rulesOfVoterPort: Rules<VoterPortConfig, VoterPortState> = {
   draft: (before, write) => produce<VoterPortState, Open<VoterPortState>>(before, write),
 }
 
-/** spec/votequorum/models/kills.mu:31 */
 export const VoterPort: Machine<VoterPortConfig, VoterPortState, {
   hears: Multicast,
   emits: Regular | Deliver,
@@ -302,7 +288,7 @@ export const VoterPort: Machine<VoterPortConfig, VoterPortState, {
   kind: 'machine',
   name: 'VoterPort',
   module: 'votequorum/models/kills',
-  hash: 'efe8bdbb737249d07934cb27d48bad2107cb7198d94f88583ba608fb924fe809',
+  hash: $hashes['votequorum/models/kills.VoterPort'],
   config: settingsOfVoterPort.fields,
   phases: [],
   state: rulesOfVoterPort.state,
@@ -355,7 +341,6 @@ function reactOfTrackedVotes(name: string): Reaction<TrackedVotesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/kills.mu:58 */
 function onExpectedVotesChanged(x: TrackedVotesWork, { expected }: ExpectedVotesChanged, node: NodeId): void {
   const { state } = x
   state.most = x.wrote(0, put(state.most, node, Math.max(expected, get(state.most, node) ?? 0)))
@@ -380,15 +365,12 @@ const rulesOfTrackedVotes: Rules<TrackedVotesConfig, TrackedVotesState> = {
   draft: (before, write) => produce<TrackedVotesState, Open<TrackedVotesState>>(before, write),
 }
 
-/**
- * Records the most expected votes that each node has announced, in any incarnation.
- * (spec/votequorum/models/kills.mu:54)
- */
+/** Records the most expected votes that each node has announced, in any incarnation. */
 export const TrackedVotes: Machine<TrackedVotesConfig, TrackedVotesState> = {
   kind: 'monitor',
   name: 'TrackedVotes',
   module: 'votequorum/models/kills',
-  hash: '2eb41fdcc5bc1d7561314398f8b27aacdd981b1f53ec19c145b9b954d4c5e173',
+  hash: $hashes['votequorum/models/kills.TrackedVotes'],
   config: settingsOfTrackedVotes.fields,
   phases: [],
   state: rulesOfTrackedVotes.state,

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import type { SortedMap, SortedSet } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type Answered, AnsweredShape, type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
@@ -59,7 +60,6 @@ function reactOfRemembering(name: string): Reaction<RememberingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/options.mu:76 */
 function onQuorumChanged(x: RememberingWork, { members, quorate, expected }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, size(members) === 1 && !quorate)) {
@@ -89,15 +89,12 @@ const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
   draft: (before, write) => produce<RememberingState, Open<RememberingState>>(before, write),
 }
 
-/**
- * After a restart, a node expects at least as many votes as it ever did.
- * (spec/votequorum/models/options.mu:72)
- */
+/** After a restart, a node expects at least as many votes as it ever did. */
 export const Remembering: Machine<RememberingConfig, RememberingState> = {
   kind: 'monitor',
   name: 'Remembering',
   module: 'votequorum/models/options',
-  hash: '8f82084cd59607f06024c5889a6def274a1a2ed6a8976ab80ab07d9dae3fc946',
+  hash: $hashes['votequorum/models/options.Remembering'],
   config: settingsOfRemembering.fields,
   phases: [],
   state: rulesOfRemembering.state,
@@ -146,7 +143,6 @@ function reactOfRefusing(name: string): Reaction<RefusingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/options.mu:126 */
 function onAnswered(x: RefusingWork, { answer }: Answered, node: NodeId): void {
   x.assert(0, 'refuses', answer === 'InvalidParameter')
 }
@@ -168,12 +164,12 @@ const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
   draft: (before, write) => produce<RefusingState, Open<RefusingState>>(before, write),
 }
 
-/** A request to expect fewer votes than are present is refused. (spec/votequorum/models/options.mu:125) */
+/** A request to expect fewer votes than are present is refused. */
 export const Refusing: Machine<RefusingConfig, RefusingState> = {
   kind: 'monitor',
   name: 'Refusing',
   module: 'votequorum/models/options',
-  hash: '011da9778f21d33e0b5418462fefeabd728e43b8c2a0f4a6eb364a306a801c67',
+  hash: $hashes['votequorum/models/options.Refusing'],
   config: settingsOfRefusing.fields,
   phases: [],
   state: rulesOfRefusing.state,

@@ -16,6 +16,7 @@ import {
 } from '../../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { $hashes } from '../../hashes.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
 /**
@@ -71,7 +72,6 @@ function reactOfPrimaryComponents(name: string): Reaction<PrimaryComponentsWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/primary.mu:23 */
 function onQuorumChanged(x: PrimaryComponentsWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.acting = x.wrote(0, dropKeys(state.acting, setOf<NodeId>([node])))
@@ -83,7 +83,6 @@ function onQuorumChanged(x: PrimaryComponentsWork, { quorate, members }: QuorumC
   }
 }
 
-/** spec/votequorum/models/primary.mu:32 */
 function onCrash(x: PrimaryComponentsWork, node: NodeId): void {
   const { state } = x
   state.acting = x.wrote(6, dropKeys(state.acting, setOf<NodeId>([node])))
@@ -119,15 +118,12 @@ const rulesOfPrimaryComponents: Rules<PrimaryComponentsConfig, PrimaryComponents
   draft: (before, write) => produce<PrimaryComponentsState, Open<PrimaryComponentsState>>(before, write),
 }
 
-/**
- * Checks the rings that are primary at some member, in the order in which they are first reported.
- * (spec/votequorum/models/primary.mu:17)
- */
+/** Checks the rings that are primary at some member, in the order in which they are first reported. */
 export const PrimaryComponents: Machine<PrimaryComponentsConfig, PrimaryComponentsState> = {
   kind: 'monitor',
   name: 'PrimaryComponents',
   module: 'votequorum/models/primary',
-  hash: '6601a6cf11d5bb22f7bf5f3b98fa248ee11771a856ec5d6fe33fa24602e90e9f',
+  hash: $hashes['votequorum/models/primary.PrimaryComponents'],
   config: settingsOfPrimaryComponents.fields,
   phases: [],
   state: rulesOfPrimaryComponents.state,
@@ -183,7 +179,6 @@ function reactOfCarried(name: string): Reaction<CarriedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/models/primary.mu:41 */
 function onQuorumChangedOfCarried(x: CarriedWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, quorate)) return x.refuse(0) // it is not primary
@@ -195,7 +190,6 @@ function onQuorumChangedOfCarried(x: CarriedWork, { quorate, members }: QuorumCh
   state.told = x.wrote(5, union(state.told, setOf<NodeId>([node])))
 }
 
-/** spec/votequorum/models/primary.mu:50 */
 function onCrashOfCarried(x: CarriedWork, node: NodeId): void {
   const { state } = x
   state.told = x.wrote(6, without(state.told, setOf<NodeId>([node])))
@@ -229,13 +223,12 @@ const rulesOfCarried: Rules<CarriedConfig, CarriedState> = {
 
 /**
  * The stronger continuity: each primary component has a member that was notified of the previous one and has not crashed since.
- * (spec/votequorum/models/primary.mu:36)
  */
 export const Carried: Machine<CarriedConfig, CarriedState> = {
   kind: 'monitor',
   name: 'Carried',
   module: 'votequorum/models/primary',
-  hash: 'f66143931a7b5c6239fb70a052ffb244f12f8eb54d9265fc5c62e7662022e87d',
+  hash: $hashes['votequorum/models/primary.Carried'],
   config: settingsOfCarried.fields,
   phases: [],
   state: rulesOfCarried.state,

@@ -8,7 +8,6 @@ import type { Settings_ } from '../../votequorum/messages.ts'
 
 const Settings$ = maker<Settings_>('votes', 'expectedVotes', 'twoNode', 'device')
 
-/** spec/votequorum/models/reloads.mu:7 */
 export function listing(votes: SortedMap<NodeId, number>): Settings_ {
   return Settings$({ votes, expectedVotes: null, twoNode: false, device: null })
 }

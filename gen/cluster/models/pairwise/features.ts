@@ -31,7 +31,7 @@ const { int, itemAt, replaceAt } = partialOps(file)
  * With `opposite role`, only the promoted role needs the ticket, and `Relocate` moves `replica` before the grant.
  * - `change`: none, or a parameter that needs a `restart` or a `reload`.
  * - `failing`: the operation of `web` that fails its first two times, on node 1 or `everywhere`, with `onFail`.
- * - `slowNode`: the node whose agents end last. (spec/cluster/models/pairwise/features.mu:17)
+ * - `slowNode`: the node whose agents end last.
  */
 export type Features = Rec & {
   readonly promotion: string
@@ -51,7 +51,6 @@ export type Features = Rec & {
 
 /**
  * `Relocate` is one edit that prefers node 2, and changes the parameter. `Perish`: `web` dies. `PassTime`: all failures so far expire.
- * (spec/cluster/models/pairwise/features.mu:34)
  */
 export type Errand = 'Refresh' | 'GrantTicket' | 'Perish' | 'PassTime' | 'Relocate' | 'RevokeTicket'
 
@@ -96,7 +95,6 @@ const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Needs$ = maker<Constraint>('kind', '_1')
 const Unowned$ = maker<Constraint>('kind', '_1')
 
-/** spec/cluster/models/pairwise/features.mu:36 */
 export function errandsFor(f: Features): List<Errand> {
   if (f.ticket === 'opposite role') {
     return List.of<Errand>('Relocate', 'GrantTicket', 'RevokeTicket')
@@ -113,32 +111,28 @@ export function errandsFor(f: Features): List<Errand> {
   )
 }
 
-/** spec/cluster/models/pairwise/features.mu:52 */
 export function isCloned(f: Features): boolean {
   return f.promotion !== 'none' || f.notification
 }
 
-/** spec/cluster/models/pairwise/features.mu:53 */
 export function hasReplica(f: Features): boolean {
   return among<string>(f.ticket, 'opposite', 'opposite role')
 }
 
-/** The role that depends on the ticket. (spec/cluster/models/pairwise/features.mu:55) */
+/** The role that depends on the ticket. */
 export function ticketRole(f: Features): number {
   return f.promotion !== 'none' && among<string>(f.ticket, 'demote', 'fence', 'opposite role') ? promoted : unknown_
 }
 
-/** An instance can migrate only if its clone leaves a node free. (spec/cluster/models/pairwise/features.mu:58) */
+/** An instance can migrate only if its clone leaves a node free. */
 export function instancesOf(f: Features): number {
   return isCloned(f) && !f.migration ? 2 : 1
 }
 
-/** spec/cluster/models/pairwise/features.mu:60 */
 export function numeric(n: number): Value {
   return alter(value('', null, n), { score: n, number: n })
 }
 
-/** spec/cluster/models/pairwise/features.mu:62 */
 export function operationsOf(f: Features): List<Operation> {
   const values = f.onFail === 'default'
     ? emptyMap<string, Value>()
@@ -160,7 +154,7 @@ export function operationsOf(f: Features): List<Operation> {
   )
 }
 
-/** Puts resources into a new group or clone, which comes first. (spec/cluster/models/pairwise/features.mu:79) */
+/** Puts resources into a new group or clone, which comes first. */
 export function wrapped(inner: List<ResourceEntry>, parent: ResourceEntry): List<ResourceEntry> {
   return concat(
     List.of<ResourceEntry>(
@@ -181,7 +175,6 @@ export function wrapped(inner: List<ResourceEntry>, parent: ResourceEntry): List
   )
 }
 
-/** spec/cluster/models/pairwise/features.mu:83 */
 export function resourcesWith(f: Features, plain: ResourceEntry): List<ResourceEntry> {
   const meta = concat(
     set(mapOf<string, Value>([['allow-migrate', booleanValue(f.migration)]])),
@@ -206,7 +199,7 @@ export function resourcesWith(f: Features, plain: ResourceEntry): List<ResourceE
     : all
 }
 
-/** The cluster before and after `Relocate`. (spec/cluster/models/pairwise/features.mu:106) */
+/** The cluster before and after `Relocate`. */
 export function clusterWith(f: Features, relocated: boolean): Cluster {
   const best: number = relocated ? 1 : 0
   let cluster: Cluster = withQuorumPolicy(sized(2), f.quorumPolicy)

@@ -27,6 +27,7 @@ import {
   DisturbedShape,
 } from '../../../cluster/models/pairwise/world.ts'
 import { isProbe } from '../../../cluster/outcomes.ts'
+import { $hashes } from '../../../hashes.ts'
 import { taskDemote, taskMigrateTo, taskNotify, taskPromote, taskStart, taskStop } from '../../../policy/ocf.ts'
 
 /**
@@ -90,14 +91,12 @@ function react(name: string): Reaction<RestraintWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/properties.mu:30 */
 function onDisturbed(x: RestraintWork, node: NodeId): void {
   const { state } = x
   noteEvent(x)
   state.attempts = x.wrote(3, emptyMap<NodeId, number>())
 }
 
-/** spec/cluster/models/pairwise/properties.mu:34 */
 function onAnnounce(x: RestraintWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   // the message is no event
@@ -109,7 +108,6 @@ function onAnnounce(x: RestraintWork, { word: msg }: Announce, node: NodeId): vo
   state.attempts = x.wrote(5, emptyMap<NodeId, number>())
 }
 
-/** spec/cluster/models/pairwise/properties.mu:39 */
 function onAgentFailed(x: RestraintWork, { machine, job }: AgentFailed, node: NodeId): void {
   const { state } = x
   noteEvent(x)
@@ -118,7 +116,6 @@ function onAgentFailed(x: RestraintWork, { machine, job }: AgentFailed, node: No
   }
 }
 
-/** spec/cluster/models/pairwise/properties.mu:49 */
 function onAgentBegan(x: RestraintWork, { machine, job, healthy }: AgentBegan, node: NodeId): void {
   const { state } = x
   state.notifications = x.wrote(8, job.task === taskNotify ? int(state.notifications + 1, '50:53') : 0)
@@ -155,7 +152,6 @@ function onAgentBegan(x: RestraintWork, { machine, job, healthy }: AgentBegan, n
   x.assert(20, 'backsOff', job.task !== taskPromote || (get(state.attempts, machine) ?? 0) < 2)
 }
 
-/** spec/cluster/models/pairwise/properties.mu:43 */
 function noteEvent(x: RestraintWork): void {
   const { state } = x
   state.notifications = x.wrote(0, 0)
@@ -209,12 +205,11 @@ const rules: Rules<RestraintConfig, RestraintState> = {
   draft: (before, write) => produce<RestraintState, Open<RestraintState>>(before, write),
 }
 
-/** spec/cluster/models/pairwise/properties.mu:19 */
 export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: 'f8e51f66c0901354ed073f60f326b3ac82cf0783c9162bed54987b4bd04cb540',
+  hash: $hashes['cluster/models/pairwise/properties.Restraint'],
   config: settings.fields,
   phases: [],
   state: rules.state,

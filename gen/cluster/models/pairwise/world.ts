@@ -110,6 +110,7 @@ import {
 import { labelIn, probe } from '../../../cluster/models/world.ts'
 import { type Ending, type Instance, type Job, JobShape, isProbe } from '../../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape } from '../../../cluster/properties.ts'
+import { $hashes } from '../../../hashes.ts'
 import type { LocalTime } from '../../../policy/dates.ts'
 import {
   exitError,
@@ -143,19 +144,14 @@ import { type Regular, RegularShape } from '../../../totem/types.ts'
 const file = 'spec/cluster/models/pairwise/world.mu'
 const { $oneOf, int, itemAt, max, valueAt } = partialOps(file)
 
-/**
- * An active resource, and the label of the parameters that it runs with.
- * (spec/cluster/models/pairwise/world.mu:32)
- */
+/** An active resource, and the label of the parameters that it runs with. */
 export type ActiveCopy = Rec & { readonly role: number; readonly definition: string }
 
-/** spec/cluster/models/pairwise/world.mu:33 */
 export type AgentRun = Rec & { readonly node: NodeId; readonly job: Job; readonly definition: string }
 
 /**
  * `Haste`: the next errand does not wait for the transition. `LoneRestart`: both daemons die, and that of node 2 returns first.
  * `TicketAndNodeLoss`: node 1 loses its power, and the site its ticket, as when the ticket daemon ran there.
- * (spec/cluster/models/pairwise/world.mu:37)
  */
 export type Mishap =
   | Rec & { readonly kind: 'DaemonDeath'; readonly node: NodeId }
@@ -165,25 +161,19 @@ export type Mishap =
   | Rec & { readonly kind: 'LoneRestart' }
   | Rec & { readonly kind: 'TicketAndNodeLoss' }
 
-/** spec/cluster/models/pairwise/world.mu:40 */
 export type DirectorMove =
   | Rec & { readonly kind: 'Continue' }
   | Rec & { readonly kind: 'Strike'; readonly _1: Mishap }
   | Rec & { readonly kind: 'Propose'; readonly node: NodeId; readonly job: Job }
 
-/** spec/cluster/models/pairwise/world.mu:42 */
 export type AwaitsBoot = Rec & { readonly kind: 'AwaitsBoot' }
 
-/** spec/cluster/models/pairwise/world.mu:43 */
 export type MayBoot = Rec & { readonly kind: 'MayBoot' }
 
-/** spec/cluster/models/pairwise/world.mu:44 */
 export type FencingBusy = Rec & { readonly kind: 'FencingBusy'; readonly busy: boolean }
 
-/** spec/cluster/models/pairwise/world.mu:45 */
 export type AgentCalled = Rec & { readonly kind: 'AgentCalled'; readonly job: Job; readonly definition: string }
 
-/** spec/cluster/models/pairwise/world.mu:46 */
 export type AgentEnded = Rec & {
   readonly kind: 'AgentEnded'
   readonly job: Job
@@ -191,23 +181,17 @@ export type AgentEnded = Rec & {
   readonly active: SortedMap<string, ActiveCopy>
 }
 
-/** spec/cluster/models/pairwise/world.mu:47 */
 export type MachineState = Rec & {
   readonly kind: 'MachineState'
   readonly active: SortedMap<string, ActiveCopy>
   readonly now: number
 }
 
-/** spec/cluster/models/pairwise/world.mu:48 */
 export type RunErrand = Rec & { readonly kind: 'RunErrand'; readonly errand: Errand }
 
-/**
- * For monitors: an errand, a fault or a repair; the beginning of an agent; and a failure.
- * (spec/cluster/models/pairwise/world.mu:51)
- */
+/** For monitors: an errand, a fault or a repair; the beginning of an agent; and a failure. */
 export type Disturbed = Rec & { readonly kind: 'Disturbed' }
 
-/** spec/cluster/models/pairwise/world.mu:52 */
 export type AgentBegan = Rec & {
   readonly kind: 'AgentBegan'
   readonly machine: NodeId
@@ -215,7 +199,6 @@ export type AgentBegan = Rec & {
   readonly healthy: boolean
 }
 
-/** spec/cluster/models/pairwise/world.mu:53 */
 export type AgentFailed = Rec & { readonly kind: 'AgentFailed'; readonly machine: NodeId; readonly job: Job }
 
 export const ActiveCopyShape: RecordShape = {
@@ -388,14 +371,12 @@ export const allMishaps: SortedSet<Mishap> = setOf<Mishap>(
   ],
 )
 
-/** spec/cluster/models/pairwise/world.mu:55 */
 export function monitorCode(active: SortedMap<string, ActiveCopy>, name2: string): number {
   return !has(active, name2)
     ? exitNotRunning
     : valueAt(active, name2, '56:53').role === promoted ? exitPromoted : exitOk
 }
 
-/** spec/cluster/models/pairwise/world.mu:57 */
 export function otherThan(node: NodeId): NodeId {
   return node === 1 ? 2 : 1
 }
@@ -490,12 +471,10 @@ function reactOfDirector(name: string): Reaction<DirectorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:89 */
 function onStart(x: DirectorWork): void {
   x.arm(move, 1000)
 }
 
-/** spec/cluster/models/pairwise/world.mu:90 */
 function onMove(x: DirectorWork): void {
   const { state } = x
   x.arm(move, 1000)
@@ -521,13 +500,11 @@ function onMove(x: DirectorWork): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:177 */
 function onAwaitsBoot(x: DirectorWork, node: NodeId): void {
   const { state } = x
   state.booting = x.wrote(35, union(state.booting, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/pairwise/world.mu:178 */
 function onFencingBusy(x: DirectorWork, { busy }: FencingBusy, node: NodeId): void {
   const { state } = x
   state.fencers = x.wrote(
@@ -536,14 +513,12 @@ function onFencingBusy(x: DirectorWork, { busy }: FencingBusy, node: NodeId): vo
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:189 */
 function onGone(x: DirectorWork, { peer }: Gone): void {
   const { state } = x
   state.admitted = x.wrote(37, without(state.admitted, setOf<NodeId>([peer])))
   state.fencers = x.wrote(38, without(state.fencers, setOf<NodeId>([peer])))
 }
 
-/** spec/cluster/models/pairwise/world.mu:193 */
 function onPoweredOff(x: DirectorWork, { machine }: PoweredOff): void {
   const { state } = x
   state.machines = x.wrote(39, put(state.machines, machine, emptyMap<string, ActiveCopy>()))
@@ -552,10 +527,7 @@ function onPoweredOff(x: DirectorWork, { machine }: PoweredOff): void {
   state.ailing = x.wrote(42, without(state.ailing, setOf<NodeId>([machine])))
 }
 
-/**
- * A resource has a role from the beginning of its start or promotion to the end of its stop or demotion.
- * (spec/cluster/models/pairwise/world.mu:203)
- */
+/** A resource has a role from the beginning of its start or promotion to the end of its stop or demotion. */
 function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: NodeId): void {
   const { config, state } = x
   state.begun = x.wrote(43, true)
@@ -581,7 +553,6 @@ function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: 
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:120 */
 function proceed(x: DirectorWork): void {
   const { config, state } = x
   const run = config.features.slowNode === 1 ? last(state.agents) : first(state.agents)
@@ -605,7 +576,6 @@ function proceed(x: DirectorWork): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:138 */
 function strike(x: DirectorWork, mishap: Mishap): void {
   const { state } = x
   state.struck = x.wrote(5, true)
@@ -631,7 +601,6 @@ function strike(x: DirectorWork, mishap: Mishap): void {
   state.errands = x.wrote(7, List.of<Errand>())
 }
 
-/** spec/cluster/models/pairwise/world.mu:161 */
 function runErrand(x: DirectorWork): void {
   const { state } = x
   const errand = itemAt(state.errands, 0, '162:11')
@@ -658,7 +627,6 @@ function runErrand(x: DirectorWork): void {
   state.errands = x.wrote(9, drop(state.errands, 1))
 }
 
-/** spec/cluster/models/pairwise/world.mu:181 */
 function boot(x: DirectorWork, node: NodeId): void {
   const { state } = x
   state.booting = x.wrote(10, without(state.booting, setOf<NodeId>([node])))
@@ -668,7 +636,6 @@ function boot(x: DirectorWork, node: NodeId): void {
   x.send(MayBoot$({ kind: 'MayBoot' }), node)
 }
 
-/** spec/cluster/models/pairwise/world.mu:221 */
 function end(x: DirectorWork, run: AgentRun): void {
   const { config, state } = x
   state.agents = x.wrote(13, without(state.agents, setOf<AgentRun>([run])))
@@ -694,7 +661,6 @@ function end(x: DirectorWork, run: AgentRun): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:241 */
 function perform(x: DirectorWork, run: AgentRun): number {
   const { state } = x
   const node = run.node
@@ -770,7 +736,6 @@ function perform(x: DirectorWork, run: AgentRun): number {
   return exitOk
 }
 
-/** spec/cluster/models/pairwise/world.mu:272 */
 function fail(x: DirectorWork, node: NodeId, job: Job): void {
   const { state } = x
   state.scarred = x.wrote(30, union(state.scarred, setOf<NodeId>([node])))
@@ -784,7 +749,6 @@ function fail(x: DirectorWork, node: NodeId, job: Job): void {
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:279 */
 function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
   const { state } = x
   const role: TrueRole = (roleOn(x, node, name2) === promoted
@@ -802,7 +766,6 @@ function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:287 */
 function setRole(x: DirectorWork, node: NodeId, name2: string, role: number, definition: string): void {
   const { state } = x
   state.machines = x.wrote(
@@ -820,19 +783,16 @@ function setRole(x: DirectorWork, node: NodeId, name2: string, role: number, def
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:86 */
 function finished({ state }: DirectorReading): boolean {
   return size(state.agents) === 0 && size(state.errands) === 0 && size(state.admitted) === 2 && !state.split
 }
 
-/** spec/cluster/models/pairwise/world.mu:87 */
 function roleOn({ state }: DirectorReading, node: NodeId, name2: string): number {
   return has(valueAt(state.machines, node, '87:55'), name2)
     ? valueAt(valueAt(state.machines, node, '87:75'), name2, '87:75').role
     : stopped
 }
 
-/** spec/cluster/models/pairwise/world.mu:104 */
 function moves(x: DirectorReading): SortedSet<DirectorMove> {
   const { config, state } = x
   let all: SortedSet<DirectorMove> = setOf<DirectorMove>([Continue$({ kind: 'Continue' })])
@@ -850,7 +810,6 @@ function moves(x: DirectorReading): SortedSet<DirectorMove> {
   return all
 }
 
-/** spec/cluster/models/pairwise/world.mu:114 */
 function isPossible({ state }: DirectorReading, mishap: Mishap): boolean {
   if (mishap.kind === 'Haste') return size(state.agents) !== 0 && size(state.errands) !== 0
   if (mishap.kind === 'TicketAndNodeLoss') return includes(state.errands, 'RevokeTicket') &&
@@ -858,12 +817,11 @@ function isPossible({ state }: DirectorReading, mishap: Mishap): boolean {
   return true
 }
 
-/** spec/cluster/models/pairwise/world.mu:219 */
 function isFaulty({ config }: DirectorGiven, node: NodeId): boolean {
   return node === 1 || config.features.everywhere || config.features.failing === taskMigrateFrom
 }
 
-/** The first guarantee. (spec/cluster/models/pairwise/world.mu:294) */
+/** The first guarantee. */
 function isActiveOnce(x: DirectorReading): boolean {
   const { config, state } = x
   return intersect(
@@ -876,7 +834,6 @@ function isActiveOnce(x: DirectorReading): boolean {
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:297 */
 function areOppositesApart(x: DirectorReading): boolean {
   const { config, state } = x
   return !keysOf(state.machines).items.some(
@@ -976,7 +933,6 @@ const rulesOfDirector: Rules<DirectorConfig, DirectorState> = {
   draft: (before, write) => produce<DirectorState, Open<DirectorState>>(before, write),
 }
 
-/** spec/cluster/models/pairwise/world.mu:59 */
 export const Director: Machine<DirectorConfig, DirectorState, {
   hears: Gone | PoweredOff,
   emits: Disturbed | Mend | ContactLost | Unplug | Part | KillAll | ConditionChanged | AgentFailed | AgentBegan,
@@ -993,7 +949,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
   kind: 'machine',
   name: 'Director',
   module: 'cluster/models/pairwise/world',
-  hash: '606fe1606bb343a7efb78d14cc3aedd1af61dc9316fe4c32cd155556e4162ac1',
+  hash: $hashes['cluster/models/pairwise/world.Director'],
   config: settingsOfDirector.fields,
   phases: [],
   state: rulesOfDirector.state,
@@ -1085,15 +1041,11 @@ function reactOfDirectedHost(name: string): Reaction<DirectedHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:317 */
 function onStartOfDirectedHost(x: DirectedHostWork): void {
   x.send(AwaitsBoot$({ kind: 'AwaitsBoot' }), 3)
 }
 
-/**
- * The next monitor and the next reading of the clock come at once, since each delay would multiply the states.
- * (spec/cluster/models/pairwise/world.mu:319)
- */
+/** The next monitor and the next reading of the clock come at once, since each delay would multiply the states. */
 function onMachineState(x: DirectedHostWork, { active: copies, now: time }: MachineState): void {
   const { state } = x
   state.active = x.wrote(2, copies)
@@ -1109,7 +1061,6 @@ function onMachineState(x: DirectedHostWork, { active: copies, now: time }: Mach
   x.emit(ReadClock$({ kind: 'ReadClock' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:327 */
 function onMayBoot(x: DirectedHostWork): void {
   const { state } = x
   if (x.asked(4, size(state.active) !== 0)) {
@@ -1128,7 +1079,6 @@ function onMayBoot(x: DirectedHostWork): void {
   x.emit(JoinRing$({ kind: 'JoinRing' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:334 */
 function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   const { config } = x
   const changed = config.features.change === 'none' ? emptySet<string>() : setOf<string>(['web'])
@@ -1163,25 +1113,21 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:346 */
 function onSynchronized(x: DirectedHostWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(5, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:347 */
 function onReconfigured(x: DirectedHostWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:348 */
 function onPlanned(x: DirectedHostWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(7, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:349 */
 function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): void {
   const { config, state } = x
   const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '350:39').definition === state.configured
@@ -1192,13 +1138,11 @@ function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:356 */
 function onReadClock(x: DirectedHostWork): void {
   const { state } = x
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: state.now, offset: 0 }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:358 */
 function onRun(x: DirectedHostWork, { job }: Run): void {
   const { state } = x
   if (x.asked(8, job.name === 'web' && job.task !== taskNotify)) {
@@ -1220,24 +1164,20 @@ function onRun(x: DirectedHostWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:375 */
 function onAgentEnded(x: DirectedHostWork, { job, code, active: copies }: AgentEnded): void {
   const { state } = x
   state.active = x.wrote(11, copies)
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: state.now, reason: '' }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:380 */
 function onFencingNeeded(x: DirectedHostWork, { requests }: FencingNeeded): void {
   reportFencing(x, size(requests) !== 0)
 }
 
-/** spec/cluster/models/pairwise/world.mu:381 */
 function onRegular(x: DirectedHostWork): void {
   reportFencing(x, false)
 }
 
-/** spec/cluster/models/pairwise/world.mu:382 */
 function reportFencing(x: DirectedHostWork, busy: boolean): void {
   const { state } = x
   if (x.asked(0, busy !== state.awaitsDevice)) {
@@ -1283,10 +1223,7 @@ const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
   draft: (before, write) => produce<DirectedHostState, Open<DirectedHostState>>(before, write),
 }
 
-/**
- * A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once.
- * (spec/cluster/models/pairwise/world.mu:303)
- */
+/** A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once. */
 export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
   hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | Run | FencingNeeded | Regular,
   emits: Finished | ReadClock | Inherited | ActiveSinceBoot | JoinRing | Ask | ParametersCompared | ClockRead | Ended,
@@ -1295,7 +1232,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
   kind: 'machine',
   name: 'DirectedHost',
   module: 'cluster/models/pairwise/world',
-  hash: 'd3446bf32d4aad41bde24e7c9dc2ab461c9a3e5cae0f2b68e65dcf362a0a1e87',
+  hash: $hashes['cluster/models/pairwise/world.DirectedHost'],
   config: settingsOfDirectedHost.fields,
   phases: [],
   state: rulesOfDirectedHost.state,
